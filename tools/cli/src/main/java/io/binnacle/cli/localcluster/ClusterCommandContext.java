@@ -41,8 +41,27 @@ public record ClusterCommandContext(
   /// Returns the definition of a cluster, without what another user could have added to it to run
   /// code or to reach this user's files.
   ClusterDefinition definition(LocalCluster cluster) throws IOException, SpiException {
+    return trusted(
+        cluster,
+        ClusterDefinition.read(cluster),
+        FileOwnershipCheck.findWeakness(cluster.definitionFile()));
+  }
+
+  /// As [#definition], for a command that may start the server. Without its files, the server would
+  /// run with weaker authorization, admission, auditing or encryption.
+  ClusterDefinition definitionForStart(LocalCluster cluster) throws IOException, SpiException {
     ClusterDefinition stored = ClusterDefinition.read(cluster);
     Optional<String> weakness = FileOwnershipCheck.findWeakness(cluster.definitionFile());
+    if (weakness.isPresent() && !stored.fileFlags().isEmpty()) {
+      throw SpiException.misconfigured(
+          "cannot trust the %s of %s, because another user can modify it: %s; fix the owner or the mode, or run the command as the owner"
+              .formatted(String.join(", ", stored.fileFlags()), cluster, weakness.get()));
+    }
+    return trusted(cluster, stored, weakness);
+  }
+
+  private ClusterDefinition trusted(
+      LocalCluster cluster, ClusterDefinition stored, Optional<String> weakness) {
     if (weakness.isEmpty()) {
       return stored;
     }

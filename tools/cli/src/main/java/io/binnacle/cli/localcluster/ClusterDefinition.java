@@ -61,11 +61,18 @@ record ClusterDefinition(
     if (!jvmOptions.isEmpty()) {
       names.add("JVM options");
     }
-    if (!configFile.isEmpty()) {
-      names.add("--config");
-    }
     if (kubeconfig.isPresent()) {
       names.add("kubeconfig");
+    }
+    names.addAll(fileFlags());
+    return names;
+  }
+
+  /// Returns the flags of the server that name files.
+  List<String> fileFlags() {
+    List<String> names = new ArrayList<>();
+    if (!configFile.isEmpty()) {
+      names.add("--config");
     }
     settings.keySet().stream()
         .filter(ClusterDefinition::namesFiles)

@@ -68,7 +68,7 @@ public final class LifecycleCommands {
       throws IOException, SpiException, InterruptedException {
     request.rejectServerFlags();
     LocalCluster cluster = request.lockedCluster();
-    ClusterDefinition definition = request.definition(cluster);
+    ClusterDefinition definition = request.definitionForStart(cluster);
     if (Files.exists(cluster.incompleteMarker())) {
       throw SpiException.misconfigured(
           "the creation of " + cluster + " was interrupted; run " + cluster.command("create"));
@@ -118,7 +118,7 @@ public final class LifecycleCommands {
       throw new ConfigurationException(NODES.name(), "is required; specify the number of nodes");
     }
     LocalCluster cluster = request.lockedCluster();
-    ClusterDefinition before = request.definition(cluster);
+    ClusterDefinition before = request.definitionForStart(cluster);
     Configuration configuration = before.configuration(cluster);
     if (HollowNodeCount.inSection(configuration).isPresent()) {
       throw new ConfigurationException(

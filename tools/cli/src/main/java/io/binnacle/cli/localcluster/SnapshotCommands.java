@@ -68,8 +68,8 @@ public final class SnapshotCommands {
     request.rejectServerFlags();
     String name = name(request);
     LocalCluster cluster = request.lockedCluster();
+    ClusterDefinition definition = request.definitionForStart(cluster);
     VerifiedBackup backup = VerifiedBackup.read(existingFile(cluster, name), Optional.empty());
-    ClusterDefinition definition = request.definition(cluster);
     Configuration configuration = definition.configuration(cluster);
     boolean wasRunning;
     try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment())) {

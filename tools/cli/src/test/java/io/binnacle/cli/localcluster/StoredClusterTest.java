@@ -119,12 +119,32 @@ class StoredClusterTest {
         cluster.directory(), PosixFilePermissions.fromString("rwxrwxrwx"));
   }
 
-  @Test
-  void aDefinitionThatOthersCanModifyGivesNoJvmOptionsOrPaths() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "scale --nodes=2", "snapshot restore baseline"})
+  void noServerStartsWithoutItsFiles(String words) throws Exception {
     ClusterDefinition stored =
         ClusterDefinition.read(cluster)
-            .with(Setting.BACKUP_HOOK, "/bin/hook")
+            .with(Setting.AUTHORIZATION.configFile, "rules.yaml")
             .with(Setting.MANIFESTS, "/etc");
+    stored.write(cluster);
+    letOthersModify();
+
+    CommandRun refused =
+        CommandRun.of(
+            home,
+            Map.of("HOME", home.toString()),
+            ("cluster " + words + " --name=shop").split(" ", -1));
+
+    assertThat(refused.status()).isNotZero();
+    assertThat(refused.err())
+        .contains("cannot trust the --authorization-config, --manifests of cluster");
+    assertThat(ClusterDefinition.read(cluster)).isEqualTo(stored);
+    assertThat(run("delete --name shop")).contains("deleted");
+  }
+
+  @Test
+  void aDefinitionThatOthersCanModifyGivesNoJvmOptionsOrPaths() throws Exception {
+    ClusterDefinition stored = ClusterDefinition.read(cluster);
     stored.write(cluster);
     letOthersModify();
 
@@ -133,10 +153,9 @@ class StoredClusterTest {
             home, Map.of("HOME", home.toString()), "cluster", "scale", "--name=shop", "--nodes=2");
 
     assertThat(scale.status()).isZero();
-    assertThat(scale.err())
-        .contains("ignoring the JVM options, kubeconfig, --backup-hook, --manifests of cluster");
+    assertThat(scale.err()).contains("ignoring the JVM options, kubeconfig of cluster");
     assertThat(ClusterDefinition.read(cluster)).isEqualTo(stored.with(Setting.NODES, "2"));
-    assertThat(stored.withoutOutsideReferences(cluster))
+    assertThat(stored.with(Setting.BACKUP_HOOK, "/bin/hook").withoutOutsideReferences(cluster))
         .isEqualTo(
             new ClusterDefinition(
                 Map.of(Setting.NODES, "3", Setting.SECURE_PORT, "20328"),
