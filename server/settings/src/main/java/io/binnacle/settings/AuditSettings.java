@@ -1,5 +1,6 @@
 package io.binnacle.settings;
 
+import java.util.stream.Stream;
 import static io.binnacle.settings.Setting.flag;
 import static io.binnacle.settings.SettingType.DURATION;
 import static io.binnacle.settings.SettingType.FILE;
@@ -70,6 +71,25 @@ public final class AuditSettings {
             ? Optional.of(webhook(configuration))
             : Optional.empty(),
         sinks(configuration));
+  }
+
+  /// Rejects a policy without a backend, and a backend without a policy.
+  public void check(Configuration configuration) throws ConfigurationException {
+    Optional<Setting<?>> backend =
+        Stream.<Setting<?>>of(logPath, webhookConfigFile, sinkNames)
+            .filter(configuration::isSet)
+            .findFirst();
+    if (backend.isPresent() && !configuration.isSet(policyFile)) {
+      throw configuration.error(
+          backend.get(),
+          "records nothing without --audit-policy-file; add a policy, or remove this setting");
+    }
+    if (backend.isEmpty() && configuration.isSet(policyFile)) {
+      throw configuration.error(
+          policyFile,
+          "records nothing without --audit-log-path, --audit-webhook-config-file or --audit-sinks;"
+              + " add one of them, or remove this setting");
+    }
   }
 
   /// Returns the sinks of plugins.

@@ -1,5 +1,7 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.server.storage.OfflineStore;
+import java.util.Optional;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -141,7 +143,8 @@ public record EnabledExtensions(
     return choices;
   }
 
-  /// Checks the sections of extensions that are not enabled, so that a misspelled name is noticed.
+  /// Checks the sections of extensions that are not enabled, so that a misspelled name is noticed,
+  /// and rejects those that would leave the cluster less protected than their author expects.
   /// [#check] checks the others.
   public static void checkSections(Configuration configuration, PluginRegistry plugins)
       throws SpiException {
@@ -156,10 +159,42 @@ public record EnabledExtensions(
           section = ObjectValue.builder().putAll(derived).putAll(section).build();
         }
         ExtensionChoice choice = new ExtensionChoice(name, section, path, path);
-        if (!of(configuration).isEnabled(point, name)) {
+        EnabledExtensions enabled = of(configuration);
+        if (!enabled.isEnabled(point, name)) {
           plugins.check(point, choice);
+          Optional<String> remedy = enabled.remedyForUnused(configuration, point, name);
+          if (remedy.isPresent()) {
+            throw new ConfigurationException(path, "has no effect; " + remedy.get());
+          }
         }
       }
     }
+  }
+
+  /// Returns empty if the section of an extension that is not enabled is harmless.
+  private Optional<String> remedyForUnused(
+      Configuration configuration, ExtensionPoint<?> point, String name) throws SpiException {
+    String add = "add \"%s\" to %s, or remove the section";
+    if (point.equals(ExtensionPoint.AUTHORIZATION)) {
+      return Optional.of(
+          configuration.isSet(Setting.AUTHORIZATION.configFile)
+              ? "authorization-config defines all authorizers, so remove the section"
+              : add.formatted(name, Setting.AUTHORIZATION.mode.key()));
+    }
+    if (point.equals(ExtensionPoint.ADMISSION)
+        && disabledAdmission.stream().noneMatch(choice -> choice.name().equals(name))) {
+      return Optional.of(add.formatted(name, Setting.ADMISSION.enable.key()));
+    }
+    if (point.equals(ExtensionPoint.AUDIT)) {
+      return Optional.of(add.formatted(name, Setting.AUDIT.sinkNames.key()));
+    }
+    // An existing cluster needs a second section to migrate.
+    if (point.equals(ExtensionPoint.STORAGE)
+        && !configuration.isSet(Setting.STORE)
+        && storage.name().equals(Setting.STORE.defaultValue())
+        && !OfflineStore.exists(configuration.dataDirectory())) {
+      return Optional.of("set store to \"%s\", or to \"%s\"".formatted(name, storage.name()));
+    }
+    return Optional.empty();
   }
 }

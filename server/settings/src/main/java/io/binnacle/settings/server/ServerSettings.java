@@ -110,6 +110,7 @@ public final class ServerSettings {
   public static void check(Configuration configuration, Consumer<String> warnings)
       throws SpiException {
     EtcdSettings.check(configuration);
+    Setting.AUDIT.check(configuration);
     KubernetesSettings.check(configuration, warnings);
     RealNodeSettings.check(configuration).forEach(warnings);
     BindAddressCheck.run(configuration);

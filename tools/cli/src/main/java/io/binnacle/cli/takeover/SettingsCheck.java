@@ -1,5 +1,6 @@
 package io.binnacle.cli.takeover;
 
+import io.binnacle.settings.Setting;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.StartCheck;
@@ -39,11 +40,23 @@ public final class SettingsCheck {
         rest = withoutCause(rest.get(), error, name + ": ");
       }
     }
+    try {
+      // On the whole content, because the loop may have left out one of the two settings.
+      Setting.AUDIT.check(configuration(new ConfigurationFile(name, content)));
+    } catch (SpiException e) {
+      if (!errors.contains(String.valueOf(e.getMessage()))) {
+        errors.add(String.valueOf(e.getMessage()));
+      }
+    }
     return errors;
   }
 
+  private static Configuration configuration(ConfigurationFile file) throws SpiException {
+    return Configuration.of(Map.of(), Map.of(), Optional.of(file));
+  }
+
   private static void check(ConfigurationFile file, PluginRegistry plugins) throws SpiException {
-    Configuration configuration = Configuration.of(Map.of(), Map.of(), Optional.of(file));
+    Configuration configuration = configuration(file);
     EnabledExtensions.checkSections(configuration, plugins);
     EnabledExtensions extensions = EnabledExtensions.of(configuration);
     extensions.check(plugins);

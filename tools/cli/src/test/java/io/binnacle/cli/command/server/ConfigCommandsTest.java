@@ -185,7 +185,11 @@ class ConfigCommandsTest {
             "--encrypt-secrets: cannot be used with --store-only",
             "--store-only",
             "--encrypt-secrets"),
-        new RefusedStart("loading audit policy file: text: must be", "--audit-policy-file", "text"),
+        new RefusedStart(
+            "loading audit policy file: text: must be",
+            "--audit-policy-file",
+            "text",
+            "--audit-log-path=-"),
         new RefusedStart("text: must be a map", "--tracing-config-file", "text"),
         new RefusedStart("--plugins-dir text: is not a directory", "--plugins-dir", "text"));
   }
