@@ -115,16 +115,10 @@ final class LocalClusterCommandTable {
         Stream.concat(Stream.of(ClusterCommand.NAME), Stream.of(others)).toList());
   }
 
-  /// Adds to the command `dev` what it needs as the server of a named cluster, and a warning for
-  /// users who expect `--name` to select one.
+  /// Adds to the command `dev` what it needs as the server of a named cluster.
   static Command withNamedClusters(Command dev) {
     return call -> {
       TerminalSession.leaveIfRequested();
-      if (call.configuration().isFlag(Setting.NAME)) {
-        call.warn(
-            "--name: does not select a separate cluster; use \"binnacle cluster create --name"
-                + " NAME\"");
-      }
       return dev.run(call);
     };
   }

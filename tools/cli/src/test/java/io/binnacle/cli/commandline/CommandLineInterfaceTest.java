@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
@@ -149,19 +150,23 @@ class CommandLineInterfaceTest {
             "binnacle: " + file + ": there is no directory " + file.getParent());
   }
 
-  @Test
-  void aStandaloneServerReportsThatItJoinsNoCluster() throws Exception {
-    Path file = Files.writeString(folder.resolve("b.yaml"), "join: https://127.0.0.1:1");
-    // So that the start ends before there is a server.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --join=https://127.0.0.1:1 | --join: "dev" runs a single server
+          --servers=127.0.0.1 | --servers: "dev" runs a single server
+          --name=staging | --name: does not select a separate cluster
+          --kubeconfig=other | --kubeconfig: "dev" writes its kubeconfig only to
+          """)
+  void devServesNoOtherClusterThanRequested(String flag, String error) throws Exception {
+    // So that no server starts if the flag is accepted.
     Path data = Files.writeString(folder.resolve("data"), "no directory");
-    CommandRun run =
-        CommandRun.of(folder, "--config", file.toString(), "--data-dir", data.toString());
-    assertThat(run.err().lines())
-        .first()
-        .isEqualTo(
-            "binnacle: warning: "
-                + file
-                + ": join: is ignored: \"dev\" runs a single server; use \"binnacle server\" to"
-                + " join a cluster");
+
+    CommandRun run = CommandRun.of(folder, flag, "--data-dir", data.toString());
+
+    assertThat(run.err().lines()).singleElement().asString().startsWith("binnacle: " + error);
+    assertThat(run.status()).isEqualTo(2);
   }
 }

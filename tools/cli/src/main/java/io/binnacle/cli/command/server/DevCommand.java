@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.server;
 
+import java.util.List;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
@@ -16,9 +17,8 @@ public final class DevCommand {
 
   public static int run(CommandCall call, ServerStarter starter)
       throws SpiException, InterruptedException {
+    rejectOtherCluster(call.configuration());
     EnabledExtensions extensions = enabledExtensions(call.configuration());
-    warnOfJoin(call);
-    warnOfKubeconfig(call);
     return new ServerRun(starter, call, extensions, ServerRun.Mode.SINGLE).run();
   }
 
@@ -32,31 +32,26 @@ public final class DevCommand {
     return extensions.withStorage(DevHistory.applyTo(extensions.storage(), configuration));
   }
 
-  private static void warnOfJoin(CommandCall call) {
-    if (call.configuration().isSet(Setting.JOIN)) {
-      call.warn(
-          call.configuration().sourceOf(Setting.JOIN)
-              + ": is ignored: \"dev\" runs a single server; use \"binnacle server\" to join a"
-              + " cluster");
+  /// Every command accepts all settings. With these, the user expects another cluster than the one
+  /// that `dev` would serve.
+  private static void rejectOtherCluster(Configuration configuration) throws SpiException {
+    configuration.rejectChanged(
+        List.of(Setting.JOIN, Setting.SERVERS),
+        "\"dev\" runs a single server; use \"binnacle server\" to join a cluster");
+    if (configuration.isFlag(Setting.NAME)) {
+      throw configuration.error(
+          Setting.NAME,
+          "does not select a separate cluster; use --data-dir, or \"binnacle cluster create --name"
+              + " NAME\"");
     }
-  }
-
-  /// Warns users who expect the kubeconfig to be written to the file that `--kubeconfig` names, as
-  /// other tools do.
-  private static void warnOfKubeconfig(CommandCall call) {
-    Path ownKubeconfig = TargetServer.adminKubeconfig(call.configuration());
-    call.configuration()
-        .path(Setting.KUBECONFIG)
-        .filter(
-            kubeconfig ->
-                call.configuration().isFlag(Setting.KUBECONFIG)
-                    && !kubeconfig.toAbsolutePath().equals(ownKubeconfig.toAbsolutePath()))
-        .ifPresent(
-            kubeconfig ->
-                call.warn(
-                    "--kubeconfig: selects the server that commands connect to, so "
-                        + kubeconfig
-                        + " is not written; the kubeconfig of this server is "
-                        + ownKubeconfig));
+    Path own = TargetServer.adminKubeconfig(configuration);
+    Path given = configuration.path(Setting.KUBECONFIG).orElse(own);
+    if (configuration.isFlag(Setting.KUBECONFIG)
+        && !given.toAbsolutePath().normalize().equals(own.toAbsolutePath().normalize())) {
+      throw configuration.error(
+          Setting.KUBECONFIG,
+          "\"dev\" writes its kubeconfig only to %s; use that file, or \"binnacle cluster create --kubeconfig FILE\""
+              .formatted(own));
+    }
   }
 }
