@@ -76,7 +76,7 @@ class EarlierPluginsTest {
       assertThat(ServerHere.run(1, "secrets", "reencrypt", "--data-dir", data.toString()))
           .matches(
               "cluster: .*\\Rre-encrypted: 1 objects\\Rbinnacle: the files of these servers may still have"
-                  + " the earlier values: \\S+; their store was compacted and defragmented, but"
+                  + " the earlier values: \\S+; .* their store was compacted and defragmented, but"
                   + " does not implement purgeHistory\\R");
       assertThat(server.admin().get(SECRETS + "/s").status()).isEqualTo(200);
     }

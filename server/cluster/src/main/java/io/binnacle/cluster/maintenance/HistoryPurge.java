@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import java.nio.file.Path;
 import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.Consistency;
@@ -27,9 +28,12 @@ public final class HistoryPurge {
 
   private final StorageBackend storage;
   private final String self;
+  private final Path data;
 
   /// @param self the name of this server
-  public HistoryPurge(StorageBackend storage, String self) {
+  /// @param data its data directory
+  public HistoryPurge(StorageBackend storage, String self, Path data) {
+    this.data = data;
     this.storage = storage;
     this.self = self;
   }
@@ -49,7 +53,7 @@ public final class HistoryPurge {
   ///
   /// @param waitingFor the servers that have not done it yet
   /// @param uncertain those that have done what they can, but whose store does not promise that the
-  ///   history is gone
+  ///   history is gone, or which have [PreviousStores]
   public record Progress(List<String> waitingFor, List<String> uncertain) {}
 
   Progress progress(long request) throws StorageException {
@@ -98,6 +102,14 @@ public final class HistoryPurge {
       storage.maintenance().defragment();
       write(triedBy(self), request);
       LOG.atWarn().log("defragmented the store, but its files may still contain the history");
+      return;
+    }
+    if (PreviousStores.existIn(data)) {
+      write(triedBy(self), request);
+      LOG.atWarn()
+          .addKeyValue("directory", data)
+          .log(
+              "removed the history from the store's files, but not from the previous-N directories");
       return;
     }
     write(doneBy(self), request);

@@ -1,5 +1,8 @@
 package io.binnacle.cluster.maintenance;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cluster.maintenance.HistoryPurge.Progress;
@@ -10,6 +13,8 @@ import org.junit.jupiter.api.Test;
 final class HistoryPurgeTest {
   private final FakeBackend withoutPurge = new FakeBackend();
 
+  @TempDir private Path data;
+
   @AfterEach
   void close() {
     withoutPurge.sound.close();
@@ -17,7 +22,7 @@ final class HistoryPurgeTest {
 
   @Test
   void aPurgeIsDoneWhenTheStoreHasDoneIt() throws Exception {
-    HistoryPurge purge = new HistoryPurge(withoutPurge.sound, "a");
+    HistoryPurge purge = new HistoryPurge(withoutPurge.sound, "a", data);
     long request = purge.request();
     assertThat(purge.progress(request)).isEqualTo(new Progress(List.of("a"), List.of()));
     purge.purgeIfRequested();
@@ -26,11 +31,25 @@ final class HistoryPurgeTest {
 
   @Test
   void aStoreThatCanOnlyDefragmentIsNotReportedAsPurged() throws Exception {
-    HistoryPurge purge = new HistoryPurge(withoutPurge, "a");
+    HistoryPurge purge = new HistoryPurge(withoutPurge, "a", data);
     long request = purge.request();
     purge.purgeIfRequested();
     purge.purgeIfRequested();
     assertThat(purge.progress(request)).isEqualTo(new Progress(List.of(), List.of("a")));
     assertThat(withoutPurge.defragmented).isOne();
+  }
+
+  @Test
+  void aPurgeIsNotDoneWhileAReplacedStoreRemains() throws Exception {
+    HistoryPurge purge = new HistoryPurge(withoutPurge.sound, "a", data);
+    Path previous = Files.createDirectory(PreviousStores.directory(data, 2));
+    long first = purge.request();
+    purge.purgeIfRequested();
+    assertThat(purge.progress(first)).isEqualTo(new Progress(List.of(), List.of("a")));
+
+    Files.delete(previous);
+    long second = purge.request();
+    purge.purgeIfRequested();
+    assertThat(purge.progress(second)).isEqualTo(new Progress(List.of(), List.of()));
   }
 }

@@ -73,7 +73,7 @@ public final class StoreMaintenance {
             store.etcd().map(EtcdEndpointLifecycle::quota),
             () -> ServerResources.measure(OfflineStore.directory(server.dataDirectory())));
     this.identity = store.leadership().identity();
-    this.historyPurge = new HistoryPurge(storage, identity.name());
+    this.historyPurge = new HistoryPurge(storage, identity.name(), server.dataDirectory());
     this.encryption = store.encryption();
     this.writeKeys =
         new EncryptionKeyConsistencyCheck(storage, identity.name(), encryption, KEY_REPORT_TIMEOUT);

@@ -1,5 +1,6 @@
 package io.binnacle.cli.datadirectory;
 
+import io.binnacle.cluster.maintenance.PreviousStores;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -75,7 +76,7 @@ final class StoreSwap {
     moveIfPresent(nameIn(staging), nameIn(data));
     Path kept =
         Stream.iterate(1, number -> number + 1)
-            .map(number -> data.resolve("previous-" + number))
+            .map(number -> PreviousStores.directory(data, number))
             .filter(path -> !Files.exists(path))
             .findFirst()
             .orElseThrow();

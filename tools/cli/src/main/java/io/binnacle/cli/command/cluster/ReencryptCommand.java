@@ -78,8 +78,9 @@ public final class ReencryptCommand {
       throw CommandErrors.failure(
           "the files of these servers may still have the earlier values: "
               + String.join(", ", uncertain)
-              + "; their store was compacted and defragmented, but does not implement"
-              + " purgeHistory");
+              + "; if their data directory has a previous-N directory, delete it and run this command"
+              + " again. Otherwise, their store was compacted and defragmented, but does not"
+              + " implement purgeHistory");
     }
   }
 }
