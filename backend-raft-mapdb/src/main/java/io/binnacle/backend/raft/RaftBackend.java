@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import java.util.ArrayList;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberIo;
 import io.binnacle.backend.raft.peer.MemberMeters;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -191,17 +191,23 @@ final class RaftBackend implements StorageBackend {
     boolean leaderKnown = true;
     String problem =
         caughtUp
-            ? member.corruption().orElse("")
+            ? member.corruption().map(StorageProblem::message).orElse("")
             : obstacle.orElse("this member has not caught up with the leader");
     return new StorageHealth(readable, writable, leaderKnown, member.lag(), problem);
   }
 
   @Override
   public List<StorageProblem> problems() {
-    return running.get().map(RaftMember::diskSpace).stream()
-        .flatMap(
-            space -> Stream.concat(space.problem().stream(), space.problemsOfVoters().stream()))
-        .toList();
+    List<StorageProblem> problems = new ArrayList<>();
+    running
+        .get()
+        .ifPresent(
+            member -> {
+              member.diskSpace().problem().ifPresent(problems::add);
+              problems.addAll(member.diskSpace().problemsOfVoters());
+              member.corruption().ifPresent(problems::add);
+            });
+    return List.copyOf(problems);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.spi.storage.StorageProblem;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -390,7 +391,8 @@ class ClusterTest {
           .apply(1, List.of(new Operation.Write(never, List.of(), List.of(astray))));
       put(first, "/key", "2");
       StorageBackend leader = watched.member(watched.leader());
-      Cluster.await(() -> leader.health().message().contains("differs from the leader's"));
+      Cluster.await(() -> leader.health().message().contains("the members' data differs"));
+      assertThat(leader.problems()).extracting(StorageProblem::id).contains("data-differs");
       assertThat(leader.health().message()).contains(wrong.membership().orElseThrow().self());
       assertThat(leader.health().readable()).isTrue();
     }

@@ -1,5 +1,7 @@
 package io.binnacle.files;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
@@ -62,14 +64,19 @@ public final class FileWatcher {
     watched.add(added);
     // Several values may come from one file, which has one gauge.
     if (filesWithGauge.add(name)) {
-      meters.gauge("broken", () -> isBroken(name) ? 1 : 0, "file", name.toString());
+      meters.gauge("broken", () -> failures().containsKey(name) ? 1 : 0, "file", name.toString());
     }
     return added;
   }
 
-  private boolean isBroken(Path firstFile) {
-    return watched.stream()
-        .anyMatch(entry -> entry.firstFile().equals(firstFile) && entry.isBroken());
+  /// Returns the files whose earlier content remains in force, each with the reason. Files that are
+  /// loaded together go by the name of the first.
+  public Map<Path, String> failures() {
+    Map<Path, String> failures = new LinkedHashMap<>();
+    for (WatchedFiles<?> entry : watched) {
+      entry.failure().ifPresent(reason -> failures.putIfAbsent(entry.firstFile(), reason));
+    }
+    return failures;
   }
 
   /// Returns whether every value that comes from one of these files has their current content.

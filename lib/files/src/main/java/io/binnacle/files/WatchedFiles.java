@@ -56,9 +56,9 @@ final class WatchedFiles<T> implements Supplier<T> {
     this.failures = meters.counter("reloads", "file", name, "result", "failure");
   }
 
-  /// Whether the files have content that cannot be used.
-  boolean isBroken() {
-    return failure.isPresent();
+  /// Returns why the content of the files cannot be used; empty if it can.
+  Optional<String> failure() {
+    return failure;
   }
 
   boolean isOnDisk() {

@@ -184,4 +184,19 @@ class FileWatcherTest {
         .isInstanceOf(SpiException.class)
         .hasMessageContaining("missing");
   }
+
+  @Test
+  void aFailedReloadIsReportedUntilTheFileIsFixed(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("number"), "1");
+    Supplier<Integer> value = number(file);
+
+    Files.delete(file);
+    checkTwice();
+    assertThat(value.get()).isEqualTo(1);
+    assertThat(watcher.failures()).containsOnlyKeys(file);
+
+    Files.writeString(file, "2");
+    checkTwice();
+    assertThat(watcher.failures()).isEmpty();
+  }
 }

@@ -1,5 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.spi.storage.StorageProblem;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.call.CallKind;
@@ -14,8 +19,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,9 +27,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares the hash of the leader's whole state with that of every other member at the same
-/// revision, while this member is the leader. A difference is reported until it is gone. The only
-/// remedy is to remove the corrupt member and let it join again. Thread-safe.
+/// Compares the hash of this member's whole state with that of every other member at the same
+/// revision, while it is the leader. After it has found a difference, it goes on as a follower too,
+/// so that an election does not end the alarm. Thread-safe.
 final class CorruptionChecker {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecker.class);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
@@ -42,7 +45,7 @@ final class CorruptionChecker {
   private final PeerConnections connections;
   private final Function<String, String> names;
   private final PeriodicTasks tasks = new PeriodicTasks();
-  private volatile Optional<String> alarm = Optional.empty();
+  private volatile HashVerdict verdict = HashVerdict.SOUND;
 
   /// @param interval the time between two comparisons; zero for no comparisons
   /// @param names returns the name of a member by its id
@@ -63,7 +66,7 @@ final class CorruptionChecker {
 
   void start() {
     if (interval.isPositive()) {
-      tasks.start(Thread.ofVirtual().name("raft-hash"), interval, this::compareIfLeader);
+      tasks.start(Thread.ofVirtual().name("raft-hash"), interval, this::compareIfResponsible);
     }
   }
 
@@ -71,14 +74,20 @@ final class CorruptionChecker {
     tasks.close();
   }
 
-  /// Returns a message that names the members whose state differs; empty if there are none, or if
-  /// this member is not the leader.
-  Optional<String> alarm() {
-    return status.isLeader() ? alarm : Optional.empty();
+  /// Returns the difference that this member has found, until it is gone.
+  Optional<StorageProblem> alarm() {
+    HashVerdict last = verdict;
+    return last.suspects().isEmpty() ? Optional.empty() : last.among(members()).problem(names);
   }
 
-  private void compareIfLeader() throws InterruptedException {
-    if (status.isLeader()) {
+  private Set<String> members() {
+    Set<String> members = new HashSet<>(status.others());
+    members.add(status.self());
+    return members;
+  }
+
+  private void compareIfResponsible() throws InterruptedException {
+    if (status.isLeader() || alarm().isPresent()) {
       try {
         compare();
       } catch (UncheckedIOException e) {
@@ -92,30 +101,22 @@ final class CorruptionChecker {
     long start = System.nanoTime();
     Bytes hash = newest.hash();
     Duration timeout = ANSWER_TIMEOUT.plusNanos(SLOWER_MEMBER_FACTOR * (System.nanoTime() - start));
-    SortedSet<String> different = new TreeSet<>();
-    for (String member : status.others()) {
-      Optional<Bytes> otherHash = hashOf(member, newest.number(), timeout);
-      if (otherHash.isPresent() && !otherHash.get().equals(hash)) {
-        different.add(names.apply(member));
+    Set<String> members = members();
+    Map<String, Bytes> hashes = new HashMap<>(Map.of(status.self(), hash));
+    for (String member : members) {
+      if (!hashes.containsKey(member)) {
+        hashOf(member, newest.number(), timeout).ifPresent(other -> hashes.put(member, other));
       }
     }
-    if (different.isEmpty()) {
-      alarm = Optional.empty();
-      return;
-    }
-    String text =
-        "the state of "
-            + String.join(", ", different)
-            + " differs from the leader's at revision "
-            + newest.number()
-            + "; remove the corrupt member and rejoin it with an empty data directory";
-    LOG.atError()
-        .addKeyValue("members", different)
-        .addKeyValue("revision", newest.number())
-        .log(
-            "a member's state differs from the leader's; remove the corrupt member and"
-                + " rejoin it with an empty data directory");
-    alarm = Optional.of(text);
+    verdict = verdict.among(members).after(hashes, members.size());
+    alarm()
+        .ifPresent(
+            problem ->
+                LOG.atError()
+                    .addKeyValue("problem", problem.message())
+                    .addKeyValue("remedy", problem.remedy())
+                    .addKeyValue("revision", newest.number())
+                    .log("the members' data differs"));
   }
 
   /// Returns the state hash of a member; empty if the member does not answer.

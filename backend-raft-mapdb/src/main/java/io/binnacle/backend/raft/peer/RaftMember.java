@@ -541,9 +541,8 @@ public final class RaftMember {
     return lag.get();
   }
 
-  /// Returns a message that names the members whose state differs from this member's; empty if
-  /// there are none, or if this member is not the leader.
-  public Optional<String> corruption() {
+  /// Returns the difference between the members' data that this member has found.
+  public Optional<StorageProblem> corruption() {
     return corruption.alarm();
   }
 

@@ -33,7 +33,8 @@ public enum Check {
   CONVERSION_WEBHOOK,
   NAMESPACE,
   EGRESS,
-  SIMULATION;
+  SIMULATION,
+  RELOAD;
 
   /// The name in JSON and in metrics, such as `clock-skew`.
   public String id() {

@@ -143,6 +143,17 @@ public final class FileChecks {
             remedy));
   }
 
+  /// Returns the finding for a changed file that a running server has rejected. The reason may
+  /// quote the file, so it is the finding's cause, which is not stored.
+  public static Finding failedReload(Path file, String reason) {
+    return Check.RELOAD
+        .critical(
+            "cannot reload " + file + ", so its earlier credentials and rules still apply",
+            "fix the file; until then, the server cannot restart")
+        .about(file.toString())
+        .causedBy(reason);
+  }
+
   /// Checks that scheduled backups have not missed their turn twice.
   public static Optional<Finding> backupAge(Instant newest, Duration interval, Instant now) {
     Duration age = Duration.between(newest, now);

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.storage.Store;
 import io.binnacle.threads.TimerCoalescing;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,6 +17,7 @@ public final class Reporter {
   /// Keeps a report far below the size limit of a value.
   private static final int MAX_FINDINGS = 100;
 
+  private final StorageBackend storage;
   private final ReportStore store;
   private final String self;
   private final LocalServer local;
@@ -24,8 +25,9 @@ public final class Reporter {
   private volatile long answeredRequest;
 
   /// @param self the name of this server
-  public Reporter(Store store, String self, LocalServer local, Clock clock) {
-    this.store = new ReportStore(store);
+  public Reporter(StorageBackend storage, String self, LocalServer local, Clock clock) {
+    this.storage = storage;
+    this.store = new ReportStore(storage.store());
     this.self = self;
     this.local = local;
     this.clock = clock;
@@ -62,7 +64,10 @@ public final class Reporter {
     // encrypted.
     List<Finding> findings =
         new Diagnosis(List.of(), local.findings())
-            .findings().stream().limit(MAX_FINDINGS).map(Finding::withoutCause).toList();
+            .with(StoreChecks.critical(storage.problems())).findings().stream()
+                .limit(MAX_FINDINGS)
+                .map(Finding::withoutCause)
+                .toList();
     ServerReport report = new ServerReport(request, now, local.settings(), findings);
     if (store.report(self).filter(stored -> stored.covers(report)).isEmpty()) {
       store.writeReport(self, report);

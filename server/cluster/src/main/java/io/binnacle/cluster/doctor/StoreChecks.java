@@ -68,6 +68,15 @@ final class StoreChecks {
     return findings;
   }
 
+  /// Returns what the other servers must learn from this one: a difference between the members'
+  /// data, for example, is known only to the member that compared them.
+  static List<Finding> critical(List<StorageProblem> problems) {
+    return problems.stream()
+        .filter(StorageProblem::critical)
+        .map(problem -> finding(Check.STORE, problem))
+        .toList();
+  }
+
   private static boolean isUnexplained(StorageHealth health, List<StorageProblem> problems) {
     boolean hasComplaint = !health.writable() || !health.message().isEmpty();
     return !health.readable()

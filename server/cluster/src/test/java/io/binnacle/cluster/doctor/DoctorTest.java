@@ -1,5 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.spi.storage.StorageProblem;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
@@ -199,5 +201,25 @@ class DoctorTest {
     new TestServer("gone", store, servers, LONG, true).reporter.reportChanges();
     var _ = whileAllRespond(a.doctor::surveyAndDiagnose);
     assertThat(new ReportStore(store).reports()).containsOnlyKeys("a", "b", "c");
+  }
+
+  @Test
+  void aFailedReloadIsCriticalOnEveryServer() throws Exception {
+    c.findings = List.of(FileChecks.failedReload(Path.of("tokens.csv"), "line 1: hunter2"));
+    c.reporter.reportChanges();
+
+    Diagnosis found = a.doctor.examine().diagnosis();
+
+    assertThat(found.worst()).contains(Severity.CRITICAL);
+    assertThat(found.toString()).contains("cannot reload tokens.csv").doesNotContain("hunter2");
+  }
+
+  @Test
+  void aCriticalProblemOfOneServersStoreIsShownOnceEverywhere() throws Exception {
+    a.problems = List.of(StorageProblem.critical("data-differs", "c differs", "replace it"));
+    a.reporter.reportChanges();
+
+    assertThat(messages(a)).containsExactly("c differs");
+    assertThat(messages(b)).containsExactly("c differs");
   }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
@@ -25,6 +26,7 @@ final class TestServer implements StorageBackend, LocalServer {
   final AtomicLong nanos = new AtomicLong();
   volatile SharedSettings settings = new SharedSettings(Map.of(), "key", Map.of());
   volatile List<Finding> findings = List.of();
+  volatile List<StorageProblem> problems = List.of();
 
   private final HandClock clock = new HandClock(Instant.parse("2026-05-01T00:00:00Z"));
   private final String name;
@@ -43,7 +45,7 @@ final class TestServer implements StorageBackend, LocalServer {
     this.shared = shared;
     this.servers = servers;
     Survey survey = new Survey(this, name, clock, timeout);
-    reporter = new Reporter(shared.store(), name, this, clock);
+    reporter = new Reporter(this, name, this, clock);
     doctor = new Doctor(this, name, this, survey);
     monitor = new DoctorMonitor(this, doctor, reporter, survey, reportsUnasked, clock, nanos::get);
   }
@@ -100,5 +102,10 @@ final class TestServer implements StorageBackend, LocalServer {
   @Override
   public Set<Capability> capabilities() {
     return shared.capabilities();
+  }
+
+  @Override
+  public List<StorageProblem> problems() {
+    return problems;
   }
 }

@@ -1,5 +1,7 @@
 package io.binnacle.server.doctor;
 
+import io.binnacle.cluster.doctor.FileChecks;
+import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.clients.egress.EgressSelector;
 import io.binnacle.cluster.doctor.Check;
@@ -43,6 +45,7 @@ public final class ServerDoctor implements LocalServer {
   private final PluginRegistry plugins;
   private final Supplier<Encryption> encryption;
   private final String name;
+  private final FileWatcher files;
   private final Metrics metrics;
 
   /// Certificates and other servers go by the system's time, even if a test controls the server's.
@@ -63,6 +66,7 @@ public final class ServerDoctor implements LocalServer {
       EgressSelector egress,
       PluginRegistry plugins,
       Supplier<Encryption> encryption,
+      FileWatcher files,
       Metrics metrics) {
     this.name = name;
     this.resources = resources;
@@ -75,6 +79,7 @@ public final class ServerDoctor implements LocalServer {
     this.egress = egress;
     this.plugins = plugins;
     this.encryption = encryption;
+    this.files = files;
     this.metrics = metrics;
   }
 
@@ -97,7 +102,7 @@ public final class ServerDoctor implements LocalServer {
       return;
     }
     keys.start(tasks, clock);
-    Reporter reporter = new Reporter(storage.store(), name, this, clock);
+    Reporter reporter = new Reporter(storage, name, this, clock);
     if (storage.leadership().isPresent()) {
       tasks.start("doctor-reports", reporter::run);
     }
@@ -133,6 +138,7 @@ public final class ServerDoctor implements LocalServer {
     findings.replaceAll(stored::explain);
     JavaCheck.finding(Runtime.version()).ifPresent(findings::add);
     findings.addAll(keys.findings());
+    files.failures().forEach((file, reason) -> findings.add(FileChecks.failedReload(file, reason)));
     findings.addAll(stored.undecryptable());
     findings.addAll(objects.failedCalls());
     findings.addAll(pluginApis.findings());

@@ -64,6 +64,7 @@ public record StoreServices(
             runtime.egress(),
             plugins,
             store.encryption(),
+            runtime.fileWatcher(),
             runtime.metrics());
     List<PathHandler> paths = new ArrayList<>();
     paths.add(maintenance.requestHandler());
