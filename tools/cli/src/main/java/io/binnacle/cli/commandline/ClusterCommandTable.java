@@ -122,7 +122,8 @@ final class ClusterCommandTable {
                     + " run with --real-nodes.",
                 CommandSettings.CLIENT,
                 printingTarget(NodeTokenCommand::run),
-                NodeTokenCommand.TTL)
+                NodeTokenCommand.TTL,
+                NodeTokenCommand.TRUST_CA_HASH)
             .withExample("Print a join command that is valid for a day", "binnacle node token")
             .withExample(
                 "Print one that is valid for ten minutes", "binnacle node token --ttl 10m"));

@@ -8,7 +8,6 @@ import io.binnacle.tls.CaHash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// The ConfigMap `kube-public/cluster-info`, from which `kubeadm join` learns the cluster's CAs.
@@ -24,41 +23,32 @@ record ClusterInfo(ObjectValue configMap) {
 
   /// Returns the `kubeadm join` command line. During a CA rotation it has a hash for each CA.
   ///
-  /// The hashes are how a node detects a forged ConfigMap, so only CAs that this command trusts too
-  /// get one.
+  /// A node trusts all published CAs once one of them matches a hash, so each must be known.
   ///
-  /// @param trusted the CAs in the user's kubeconfig, as PEM; empty if it names none
-  /// @param warnings receives a warning for each CA that cannot be confirmed
-  /// @throws SpiException if the ConfigMap lacks the endpoint or a trusted CA
-  String joinCommand(String token, Optional<String> trusted, Consumer<String> warnings)
-      throws SpiException {
+  /// @param trusted the hashes of the CAs that the user trusts
+  /// @throws SpiException if the ConfigMap lacks the endpoint or has another CA
+  String joinCommand(String token, List<String> trusted) throws SpiException {
     KubeconfigEntry cluster = cluster().orElseThrow(ClusterInfo::incomplete);
     String server = cluster.text("server").orElse("");
     List<String> published = CaHash.ofAll(cluster.inlineData("certificate-authority").orElse(""));
     if (!server.startsWith(SCHEME) || published.isEmpty()) {
       throw incomplete();
     }
-    List<String> known = trusted.map(CaHash::ofAll).orElse(List.of());
-    List<String> pinned =
-        trusted.isEmpty() ? published : published.stream().filter(known::contains).toList();
-    if (pinned.isEmpty()) {
+    List<String> unknown = published.stream().filter(hash -> !trusted.contains(hash)).toList();
+    if (!unknown.isEmpty()) {
       throw SpiException.misconfigured(
-          "the ConfigMap kube-public/cluster-info has no CA that your kubeconfig trusts; check who"
-              + " changed it, or use a kubeconfig with that CA");
-    }
-    for (String hash : published) {
-      if (!known.contains(hash)) {
-        warnings.accept(
-            "the ConfigMap kube-public/cluster-info has the CA "
-                + hash
-                + ", which is not in your kubeconfig; joining nodes will trust it");
-      }
+          "joining nodes would trust a CA in the ConfigMap kube-public/cluster-info that is not in"
+              + " your kubeconfig: "
+              + String.join(", ", unknown)
+              + "; use a current admin.kubeconfig, or check who changed the ConfigMap. If the CA"
+              + " is yours, pass its hash to "
+              + NodeTokenCommand.TRUST_CA_HASH.name());
     }
     return "kubeadm join "
         + server.substring(SCHEME.length())
         + " --token "
         + token
-        + pinned.stream()
+        + published.stream()
             .map(hash -> " --discovery-token-ca-cert-hash " + hash)
             .collect(Collectors.joining());
   }

@@ -1,5 +1,8 @@
 package io.binnacle.cli.command.cluster;
 
+import io.binnacle.tls.CaHash;
+import java.util.ArrayList;
+import java.util.List;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
@@ -22,6 +25,9 @@ import java.util.function.Predicate;
 public final class NodeTokenCommand {
   public static final Parameter TTL =
       Parameter.flag("--ttl", "DURATION", "How long the token is valid; 0s means forever.", "24h");
+  public static final Parameter TRUST_CA_HASH =
+      Parameter.repeatable(
+          "--trust-ca-hash", "HASH", "Hash of a CA for the nodes that your kubeconfig lacks.");
 
   private static final int NOT_FOUND = 404;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -44,12 +50,18 @@ public final class NodeTokenCommand {
       // The ConfigMap alone may be left from an import, or from an earlier run with --real-nodes.
       Optional<ClusterInfo> signed =
           awaitClusterInfo(client, info -> info.isSignedWith(token.id()));
-      if (signed.isEmpty()) {
+      List<String> trusted = new ArrayList<>(call.arguments().list(TRUST_CA_HASH.name()));
+      client.ca().map(CaHash::ofAll).ifPresent(trusted::addAll);
+      try {
+        if (signed.isEmpty()) {
+          throw notPrepared("bootstrap-signer-controller did not sign kube-public/cluster-info");
+        }
+        call.print(signed.get().joinCommand(token.text(), trusted));
+      } catch (SpiException e) {
         // Throws if the request failed.
         client.delete(TokenSecrets.PATH + "/" + secretName(token)).object();
-        throw notPrepared("bootstrap-signer-controller did not sign kube-public/cluster-info");
+        throw e;
       }
-      call.print(signed.get().joinCommand(token.text(), client.ca(), call::warn));
       return ExitStatus.CLEAN;
     }
   }

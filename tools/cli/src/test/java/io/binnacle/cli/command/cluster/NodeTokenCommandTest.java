@@ -14,11 +14,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +55,7 @@ class NodeTokenCommandTest {
   }
 
   @Test
-  void printsAHashForEachCaThatTheKubeconfigTrusts() throws Exception {
+  void printsACommandOnlyIfEveryCaIsTrusted() throws Exception {
     String first = Pki.open(directory.resolve("a"), List.of(), CLOCK).clientCaPem();
     String second = Pki.open(directory.resolve("b"), List.of(), CLOCK).clientCaPem();
     String bundle =
@@ -67,29 +65,23 @@ class NodeTokenCommandTest {
             "clusters: [{cluster: {server: 'https://lb:443', certificate-authority-data: '%s'}}]"
                 .formatted(bundle));
 
-    List<String> warnings = new ArrayList<>();
-    assertThat(info.joinCommand("a.b", Optional.of(first + second), warnings::add))
+    assertThat(info.joinCommand("a.b", CaHash.ofAll(first + second)))
         .isEqualTo(
             "kubeadm join lb:443 --token a.b --discovery-token-ca-cert-hash "
                 + CaHash.of(first)
                 + " --discovery-token-ca-cert-hash "
                 + CaHash.of(second));
-    assertThat(warnings).isEmpty();
-
-    assertThat(info.joinCommand("a.b", Optional.of(first), warnings::add))
-        .contains(CaHash.of(first))
-        .doesNotContain(CaHash.of(second));
-    assertThat(warnings).singleElement().asString().contains(CaHash.of(second));
-
-    String other = Pki.open(directory.resolve("c"), List.of(), CLOCK).clientCaPem();
-    assertThatThrownBy(() -> info.joinCommand("a.b", Optional.of(other), warnings::add))
-        .hasMessageContaining("has no CA that your kubeconfig trusts");
+    assertThatThrownBy(() -> info.joinCommand("a.b", CaHash.ofAll(first)))
+        .hasMessageContainingAll(CaHash.of(second), "--trust-ca-hash")
+        .hasMessageNotContaining(CaHash.of(first));
+    assertThatThrownBy(() -> info.joinCommand("a.b", List.of()))
+        .hasMessageContainingAll(CaHash.of(first), CaHash.of(second));
   }
 
   @ParameterizedTest
   @CsvSource({"''", "[", "clusters: [{cluster: {server: 'https://lb'}}]"})
   void rejectsAnIncompleteClusterInfo(String kubeconfig) {
-    assertThatThrownBy(() -> clusterInfo(kubeconfig).joinCommand("a.b", Optional.empty(), _ -> {}))
+    assertThatThrownBy(() -> clusterInfo(kubeconfig).joinCommand("a.b", List.of()))
         .hasMessageContaining("--real-nodes");
   }
 }
