@@ -75,10 +75,19 @@ public final class ObjectImport {
   public enum Outcome {
     /// It is served, though it would not be accepted as it is.
     INVALID,
+    /// It is served without the fields that its kind does not have here.
+    TRUNCATED,
+    /// It is served once its API is enabled, as in kube-apiserver.
+    API_DISABLED,
     /// It is kept, and [ObjectExport] returns it.
     NOT_SERVED,
     /// It was the old servers' own.
-    DROPPED
+    DROPPED;
+
+    /// Whether clients may miss something that the old cluster has served.
+    public boolean isLoss() {
+      return this == TRUNCATED || this == NOT_SERVED;
+    }
   }
 
   /// @param reason may be empty
@@ -205,14 +214,14 @@ public final class ObjectImport {
             : decoded.object();
     validate(entry, () -> validation.ofBuiltIn(resource, object));
     if (!decoded.unknownFields().isEmpty()) {
-      note(Outcome.INVALID, entry, "unknown fields were dropped: " + decoded.unknownFields());
+      note(Outcome.TRUNCATED, entry, decoded.unknownFields().toString());
     }
     put(entry, resource.storageConversion().toStorage(object));
     KubernetesFeatures defaults = KubernetesRelease.of(catalog.features()).defaults();
     if (defaults.servesAnyVersionOf(resource.definition().address())) {
       objects++;
     } else {
-      note(Outcome.NOT_SERVED, entry, howToServe(resource, defaults));
+      note(Outcome.API_DISABLED, entry, howToServe(resource, defaults));
     }
     ObjectKey name =
         new ObjectKey(

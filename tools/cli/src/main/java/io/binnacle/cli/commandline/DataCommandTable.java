@@ -149,7 +149,7 @@ final class DataCommandTable {
                 printingTarget(ExportCommand::run),
                 Parameter.positional(BackupCommand.FILE, "Snapshot file to write."),
                 ExportCommand.BACKUP,
-                ExportCommand.ALLOW_UNREADABLE,
+                AllowIncompleteFlag.OF_EXPORT,
                 BackupKeyFlag.PARAMETER)
             .withExample("Export the local server", "binnacle export snapshot.db")
             .withExample(

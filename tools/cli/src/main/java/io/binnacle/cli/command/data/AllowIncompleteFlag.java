@@ -6,12 +6,16 @@ import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.spi.SpiException;
 import java.util.List;
 
-/// The flag that accepts a backup which cannot rebuild all of its cluster.
+/// The flag that accepts a backup, an import or an export that lacks a part of its cluster.
 public final class AllowIncompleteFlag {
   static final String FLAG = "--allow-incomplete";
 
   public static final Parameter PARAMETER =
       Parameter.toggle(FLAG, "Only warn if the backup lacks files or keys that its cluster needs.");
+  public static final Parameter OF_IMPORT =
+      Parameter.toggle(FLAG, "Import even if objects will not be served, or lose unknown fields.");
+  public static final Parameter OF_EXPORT =
+      Parameter.toggle(FLAG, "Also export objects that kube-apiserver will not be able to read.");
 
   private AllowIncompleteFlag() {}
 

@@ -37,11 +37,6 @@ public final class ExportCommand {
   public static final Parameter BACKUP =
       Parameter.flag("--backup", "FILE", "Convert this backup instead of connecting to a server.");
 
-  public static final Parameter ALLOW_UNREADABLE =
-      Parameter.toggle(
-          "--allow-unreadable",
-          "Also export objects that kube-apiserver will not be able to read.");
-
   private ExportCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
@@ -75,12 +70,12 @@ public final class ExportCommand {
     List<Entry> objects =
         ObjectExport.forRelease(
             backup.entries(), release.orElse(VersionRecord.UNRECORDED), warnings::add);
-    if (!warnings.isEmpty() && !call.arguments().isTrue(ALLOW_UNREADABLE.name())) {
+    if (!warnings.isEmpty() && !call.arguments().isTrue(AllowIncompleteFlag.FLAG)) {
       warnings.forEach(call::warn);
       throw CommandErrors.failure(
           "nothing was exported, because kube-apiserver could not list the resources of these"
               + " objects; delete them, or pass "
-              + ALLOW_UNREADABLE.name());
+              + AllowIncompleteFlag.FLAG);
     }
     EtcdSnapshot state =
         SnapshotExport.fromStore(

@@ -48,6 +48,7 @@ public final class ImportCommand {
               FLAGS_FILE, "FILE", "Take the settings from systemd units, a script or ps output."),
           Parameter.toggle(
               DRY_RUN, "Only print the configuration and what cannot be carried over."),
+          AllowIncompleteFlag.OF_IMPORT,
           RevisionBump.PARAMETER);
 
   private final CommandCall call;
@@ -149,6 +150,7 @@ public final class ImportCommand {
     if (isDryRun) {
       call.out().println(text);
     } else {
+      requireComplete(objects);
       target.fill(contents, Optional.of(text), bump, plugins);
     }
     report.printFindings(objects.findings());
@@ -157,11 +159,26 @@ public final class ImportCommand {
       call.print(
           "dry run: %d objects of Kubernetes %s; settings that cannot be carried over: %d"
               .formatted(objects.objects(), cluster.release(), problems));
+      requireComplete(objects);
       return problems == 0 ? ExitStatus.CLEAN : ExitStatus.FAILURE;
     }
     report.printImported(store.name(), bump, ofClients, Optional.of(objects), cluster.pki());
     report.printStart(target.configurationFile(), problems);
     return ExitStatus.CLEAN;
+  }
+
+  private void requireComplete(ObjectImport.Result objects) throws SpiException {
+    List<ObjectImport.Finding> losses =
+        objects.findings().stream().filter(finding -> finding.outcome().isLoss()).toList();
+    if (losses.isEmpty() || call.arguments().isTrue(AllowIncompleteFlag.FLAG)) {
+      return;
+    }
+    if (!isDryRun) {
+      report.printFindings(losses);
+    }
+    throw CommandErrors.failure(
+        "nothing was imported, because %d of the listed keys would not be served or would lose fields; rewrite or delete them in the old cluster, or add %s"
+            .formatted(losses.size(), AllowIncompleteFlag.FLAG));
   }
 
   static Optional<Path> optionalPath(Arguments arguments, String flag) throws SpiException {

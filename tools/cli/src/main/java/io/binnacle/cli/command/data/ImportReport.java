@@ -38,6 +38,8 @@ final class ImportReport {
     String outcome =
         switch (finding.outcome()) {
           case INVALID -> "imported, not valid";
+          case TRUNCATED -> "imported without unknown fields";
+          case API_DISABLED -> "imported, API disabled by default";
           case NOT_SERVED -> "kept, not served";
           case DROPPED -> "dropped, specific to the old servers";
         };

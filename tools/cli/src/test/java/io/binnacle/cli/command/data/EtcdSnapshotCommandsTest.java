@@ -1,5 +1,7 @@
 package io.binnacle.cli.command.data;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import java.time.Clock;
 import io.binnacle.tls.Pki;
 import io.binnacle.apimachinery.codec.YamlWriter;
@@ -81,7 +83,8 @@ class EtcdSnapshotCommandsTest {
             path("pki"),
             "--encryption-provider-config",
             path("encryption.yaml"),
-            "--kubernetes-version=1.36");
+            "--kubernetes-version=1.36",
+            "--allow-incomplete");
 
     assertThat(imported.err()).isEmpty();
     assertThat(imported.out().lines().filter(line -> line.matches("(imported,|kept,) .*")))
@@ -251,9 +254,43 @@ class EtcdSnapshotCommandsTest {
       new SnapshotWriter(snapshot).writeTo(file);
     }
 
-    assertThat(importSample("--new-keys", "--kubernetes-version=1.36").out())
+    assertThat(importSample("--new-keys", "--kubernetes-version=1.36", "--allow-incomplete").out())
         .contains("kept, not served: 0x", "not carried over: kube-apiserver --")
         .doesNotContain("\033");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          example.com/things/a | {"metadata": {"name": "a"}} | kept, not served
+          namespaces/b | {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "b"}, "x": 1} | imported without unknown fields
+          """)
+  void anImportLosesNothingUnasked(String key, String value, String outcome) throws Exception {
+    String namespace =
+        """
+        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
+        """;
+    List<Entry> entries =
+        List.of(
+            new Entry(Bytes.utf8("/registry/namespaces/a"), Bytes.utf8(namespace), 2, 2, 1, 0),
+            new Entry(Bytes.utf8("/registry/" + key), Bytes.utf8(value), 3, 3, 1, 0));
+    EtcdSnapshot snapshot = new EtcdSnapshot(3, entries, Map.of(), read("snapshot.db").auth());
+    try (OutputStream file = Files.newOutputStream(folder.resolve("snapshot.db"))) {
+      new SnapshotWriter(snapshot).writeTo(file);
+    }
+
+    for (String mode : List.of("--dry-run=true", "--dry-run=false")) {
+      CommandRun refused = importSample("--new-keys", "--kubernetes-version=1.36", mode);
+      assertThat(refused.status()).isEqualTo(1);
+      assertThat(refused.out()).containsOnlyOnce(outcome + ": /registry/" + key);
+      assertThat(refused.err()).contains("nothing was imported", "--allow-incomplete");
+    }
+    assertThat(folder.resolve("data/store")).doesNotExist();
+    assertThat(
+            importSample("--new-keys", "--kubernetes-version=1.36", "--allow-incomplete").status())
+        .isZero();
   }
 
   @Test
@@ -302,7 +339,8 @@ class EtcdSnapshotCommandsTest {
         .contains("is not the CA of the cluster in the snapshot");
     assertThat(data()).doesNotExist();
 
-    assertThat(importSample(encryption, version, "--new-keys").err()).isEmpty();
+    assertThat(importSample(encryption, version, "--new-keys", "--allow-incomplete").err())
+        .isEmpty();
     try (ServerHere server =
         ServerHere.start(
             data(),

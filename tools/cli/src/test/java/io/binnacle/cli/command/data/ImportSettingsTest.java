@@ -54,7 +54,8 @@ class ImportSettingsTest {
                     path("pki"),
                     "--data-dir",
                     path("data"),
-                    "--kubernetes-version=1.36"),
+                    "--kubernetes-version=1.36",
+                    "--allow-incomplete"),
                 Stream.of(flags))
             .toArray(String[]::new));
   }
@@ -160,6 +161,14 @@ class ImportSettingsTest {
             line -> assertThat(line).contains("NoSuchGate"),
             line -> assertThat(line).contains("/no/such/policy.yaml"));
     assertThat(folder.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void anAuditLogWithoutAPolicyIsNotCarriedOver() throws Exception {
+    CommandRun run = importFlags(API_SERVER + " --audit-log-path=-", "--dry-run");
+
+    assertThat(run.status()).isEqualTo(ExitStatus.FAILURE);
+    assertThat(run.out()).containsPattern("not carried over: .*audit-log-path: records nothing");
   }
 
   @Test

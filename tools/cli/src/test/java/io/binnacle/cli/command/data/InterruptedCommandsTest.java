@@ -165,7 +165,8 @@ class InterruptedCommandsTest {
                 snapshot,
                 keys,
                 encryption,
-                "--kubernetes-version=1.36"),
+                "--kubernetes-version=1.36",
+                "--allow-incomplete"),
             new Scenario(
                 "import store-only",
                 "empty",

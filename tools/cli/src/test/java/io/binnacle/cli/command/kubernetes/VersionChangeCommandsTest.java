@@ -112,9 +112,9 @@ class VersionChangeCommandsTest {
       assertThat(run("rollback 1.36 --yes").status()).isZero();
 
       assertThat(ServerHere.run(1, "export", snapshot.toString(), "--data-dir=" + data))
-          .contains("cannot read /registry/devicetaintrules/drain", "--allow-unreadable");
+          .contains("cannot read /registry/devicetaintrules/drain", "--allow-incomplete");
       assertThat(snapshot).doesNotExist();
-      ServerHere.run("export", snapshot.toString(), "--data-dir=" + data, "--allow-unreadable");
+      ServerHere.run("export", snapshot.toString(), "--data-dir=" + data, "--allow-incomplete");
       assertThat(snapshot).exists();
     }
   }
