@@ -1,5 +1,9 @@
 package io.binnacle.server.bootstrap;
 
+import io.binnacle.tls.Pki;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.model.GroupVersionResource;
+import java.util.ArrayList;
 import io.binnacle.aggregation.BuiltInApiServices;
 import io.binnacle.apis.bootstrap.LegacyTokenTracking;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
@@ -97,6 +101,7 @@ public final class ServerBootstrap {
         new StartProgress("creating the system objects", storage.leadership()::quorumFailure)) {
       reconciler.reconcile(addresses);
       reconciler.reconcile(new WithoutKinds(systemObjects, storedKinds));
+      certifyServiceAddress();
       hooks.markFinished(
           PostStartHook.SYSTEM_NAMESPACES,
           PostStartHook.PRIORITY_CLASSES,
@@ -118,6 +123,24 @@ public final class ServerBootstrap {
         reconciler.reconcile(new WithoutKinds(wanted, storedKinds));
       }
       hooks.markFinished(PostStartHook.ROLES);
+    }
+  }
+
+  /// The Service `kubernetes` keeps its address if this server has another range than the cluster
+  /// was created with. Pods connect to that address, so the certificate must have it.
+  private void certifyServiceAddress() throws SpiException {
+    Optional<String> stored =
+        api.objects()
+            .getCached(
+                GroupVersionResource.core("services"), new ObjectKey("default", "kubernetes"))
+            .flatMap(service -> service.text("spec", "clusterIP"))
+            .filter(address -> !address.equals(systemObjects.serviceAddress()));
+    if (stored.isPresent()) {
+      List<String> names =
+          new ArrayList<>(runtime.names().certificateNames(systemObjects.serviceAddress()));
+      names.add(stored.get());
+      // The server reloads the certificate.
+      var _ = Pki.open(options.pkiDirectory(), names, runtime.clock());
     }
   }
 
