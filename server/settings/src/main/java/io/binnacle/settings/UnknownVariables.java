@@ -1,5 +1,7 @@
 package io.binnacle.settings;
 
+import io.binnacle.kernel.plugin.ConfigurationException;
+import java.util.function.Predicate;
 import io.binnacle.apimachinery.name.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,10 +10,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Finds environment variables that look like misspelled settings. They cause warnings, not errors:
-/// scripts and images have `BINNACLE_` variables of their own.
+/// Finds environment variables that look like misspelled settings. Only an obvious typo is an
+/// error: scripts and images have `BINNACLE_` variables of their own.
 public final class UnknownVariables {
   private static final String PREFIX = "BINNACLE_";
+
+  /// A shorter name, such as `SERVERS` or `NODES`, is a letter away from ordinary words.
+  private static final int MIN_DISTINCTIVE_LENGTH = 8;
 
   /// The names, without the prefix, of the variables that have a meaning but are no settings.
   /// Images and scripts set the version.
@@ -50,6 +55,36 @@ public final class UnknownVariables {
       }
     }
     return warnings;
+  }
+
+  /// Rejects a variable that is one letter away from a setting which would silently get its
+  /// default.
+  ///
+  /// @param isUsed whether the command reads a setting
+  public static void rejectTypos(
+      Map<String, String> environment, Configuration configuration, Predicate<Setting<?>> isUsed)
+      throws ConfigurationException {
+    for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
+      String name = variable.getKey();
+      if (!name.startsWith(PREFIX) || variable.getValue().isEmpty()) {
+        continue;
+      }
+      Optional<String> meant =
+          meant(name.substring(PREFIX.length()))
+              .filter(known -> known.length() >= MIN_DISTINCTIVE_LENGTH)
+              .map(known -> PREFIX + known)
+              .filter(known -> Suggestion.distance(name, known) == 1);
+      for (Setting<?> setting : Setting.values()) {
+        if (meant.equals(Optional.of(setting.variable()))
+            && isUsed.test(setting)
+            && configuration.value(setting).isDefault()) {
+          throw new ConfigurationException(
+              name,
+              "unknown variable; rename it to %s, unset it, or pass %s"
+                  .formatted(setting.variable(), setting.flag()));
+        }
+      }
+    }
   }
 
   private static Optional<String> meant(String name) {

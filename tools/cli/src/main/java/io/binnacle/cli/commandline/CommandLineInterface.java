@@ -63,8 +63,10 @@ public final class CommandLineInterface {
 
   private int execute(Invocation invocation, boolean hasNoArguments)
       throws SpiException, InterruptedException {
-    UnknownVariables.of(environment.variables()).forEach(environment::warn);
     Configuration configuration = invocation.settings().configuration(environment.variables());
+    UnknownVariables.rejectTypos(
+        environment.variables(), configuration, invocation.listedSettings()::lists);
+    UnknownVariables.of(environment.variables()).forEach(environment::warn);
     ErrorStreamLogging.setLevel(configuration.text(Setting.LOG_LEVEL));
     if (configuration.text(Setting.LOGGING_FORMAT).equals("json")) {
       ErrorStreamLogging.useJson();

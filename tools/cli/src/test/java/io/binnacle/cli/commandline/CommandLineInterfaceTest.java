@@ -128,7 +128,9 @@ class CommandLineInterfaceTest {
                 "BINNACLE_SERVICE_PORT", "6443",
                 "BINNACLE_PORT_6443_TCP", "tcp://10.0.0.1:6443"),
             "config",
-            "print");
+            "print",
+            "--data-dir=d",
+            "--secure-port=7001");
     assertThat(run.err().lines())
         .containsExactly(
             "binnacle: warning: BINNACLE_DATADIR: unknown variable; did you mean"
@@ -138,6 +140,21 @@ class CommandLineInterfaceTest {
             "binnacle: warning: BINNACLE_SECURE_PROT: unknown variable; did you mean"
                 + " \"BINNACLE_SECURE_PORT\"?");
     assertThat(run.status()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "BINNACLE_DATADIR, config print, 2",
+    "BINNACLE_ENCRYPT_SECRET, config print, 2",
+    "BINNACLE_DATADIR, kubernetes gates, 0",
+    "BINNACLE_SERVER, config print, 0",
+    "BINNACLE_PORT, config print, 0"
+  })
+  void anObviousTypoDoesNotSelectTheDefault(String variable, String command, int status) {
+    CommandRun run = CommandRun.of(folder, Map.of(variable, "1"), command.split(" ", -1));
+
+    assertThat(run.err()).contains(variable + ": unknown variable");
+    assertThat(run.status()).isEqualTo(status);
   }
 
   @Test
