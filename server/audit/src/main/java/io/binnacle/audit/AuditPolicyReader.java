@@ -56,6 +56,15 @@ final class AuditPolicyReader {
 
   /// @throws SpiException naming the file and what is wrong in it
   static AuditPolicy read(Path file) throws SpiException {
+    return load(file, /* isStrict= */ false);
+  }
+
+  /// Also rejects unknown fields: a rule without its misspelled condition matches every request.
+  static void check(Path file) throws SpiException {
+    var _ = load(file, /* isStrict= */ true);
+  }
+
+  private static AuditPolicy load(Path file, boolean isStrict) throws SpiException {
     try {
       ParsedDocument parsed = YamlReader.parseFile(Files.readAllBytes(file));
       if (!(parsed.value() instanceof ObjectValue content)
@@ -67,6 +76,10 @@ final class AuditPolicyReader {
       List<String> unknown = new ArrayList<>(parsed.duplicates());
       unknown.addAll(POLICY.unknownFields(ValidatedField.ignoringErrors(content)));
       if (!unknown.isEmpty()) {
+        if (isStrict) {
+          throw SpiException.misconfigured(
+              "has unknown or repeated fields, which a server would ignore: " + unknown);
+        }
         LOG.atWarn()
             .addKeyValue("file", file)
             .addKeyValue("fields", unknown)

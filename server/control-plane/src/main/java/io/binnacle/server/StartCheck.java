@@ -1,5 +1,6 @@
 package io.binnacle.server;
 
+import io.binnacle.server.pki.FrontProxyCheck;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -54,6 +55,7 @@ public final class StartCheck {
       }
     }
     ServerCertificates.check(options.certificates());
+    FrontProxyCheck.run(options);
     options.kubelets().check();
     if (options.connections().proxyClient().isPresent()) {
       options.connections().proxyClient().get().check();

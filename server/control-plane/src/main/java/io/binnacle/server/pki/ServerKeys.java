@@ -32,6 +32,7 @@ public record ServerKeys(
   /// @throws SpiException naming the file that cannot be read
   public static ServerKeys open(ServerOptions options, IssuedKeys issued, FileWatcher watcher)
       throws SpiException {
+    FrontProxyCheck.run(options);
     ServerCertificates certificates =
         ServerCertificates.open(options.certificates(), issued.directory(), issued.pki(), watcher);
     Optional<Path> signer = options.connections().tokenSigner();

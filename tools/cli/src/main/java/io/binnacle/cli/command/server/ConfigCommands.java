@@ -79,6 +79,10 @@ public final class ConfigCommands {
         ServerCommand.check(configuration);
       }
       extensions.check(plugins);
+      if (!extensions.admissionWarnings().isEmpty()) {
+        throw SpiException.misconfigured(
+            String.join("; ", extensions.admissionWarnings()) + "; correct or remove it");
+      }
       ServerSettings.check(configuration, call::warn);
       if (isMember) {
         ServerCommand.checkStore(configuration, extensions.storage(), plugins);

@@ -1,5 +1,7 @@
 package io.binnacle.cli.command.server;
 
+import io.binnacle.tls.Pki;
+import java.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
@@ -296,5 +298,51 @@ class ConfigCommandsTest {
     Files.writeString(file, CommandRun.of(folder, "config", "print", "--init", "--name=a").out());
     assertThat(CommandRun.of(folder, "config", "check", "--config", file.toString()).err())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --audit-log-path=- --audit-policy-file | {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None, resource: []}]} | rules[0].resource
+          --admission-control-config-file | {apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{name: PodSecurty}]} | no plugin "pod-securty"
+          """)
+  void aPartThatAServerWouldIgnoreIsInvalid(String flags, String content, String error)
+      throws Exception {
+    Files.writeString(folder.resolve("file"), content);
+    List<String> words = new ArrayList<>(List.of(("config check " + flags).split(" ", -1)));
+    words.add(folder.resolve("file").toString());
+
+    CommandRun run = CommandRun.of(folder, words.toArray(String[]::new));
+
+    assertThat(run.err()).contains(error);
+    assertThat(run.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "data, --log-level=info, 2",
+    "data, --requestheader-allowed-names=proxy, 0",
+    "other, --log-level=info, 0",
+    "other, --client-ca-file=CA, 2"
+  })
+  void theCaOfClientsIsNoFrontProxyCaWithoutNames(String owner, String flag, int status)
+      throws Exception {
+    Path pki = folder.resolve(owner).resolve("pki");
+    var _ = Pki.open(pki, List.of(), Clock.systemUTC());
+
+    CommandRun run =
+        CommandRun.of(
+            folder,
+            "config",
+            "check",
+            "--data-dir=" + folder.resolve("data"),
+            "--requestheader-client-ca-file=" + pki.resolve("ca.crt"),
+            "--requestheader-username-headers=X-Remote-User",
+            flag.replace("CA", pki.resolve("ca.crt").toString()));
+
+    assertThat(run.status()).as(run.err()).isEqualTo(status);
+    assertThat(run.err().contains("could act as any user")).isEqualTo(status != 0);
   }
 }
