@@ -61,6 +61,11 @@ public final class CompatibilityFindings {
       };
     }
 
+    /// Whether the change could stop requests, or has consequences that nobody could check.
+    boolean isBlocker() {
+      return this == UNREADABLE || this == EXPRESSION_REJECTED || this == UNCHECKED;
+    }
+
     String id() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -157,6 +162,15 @@ public final class CompatibilityFindings {
         .map(
             entry ->
                 warning(String.join(", ", entry.getValue()) + ": " + entry.getKey().description))
+        .toList();
+  }
+
+  /// Returns the effects that stop a change unless the administrator accepts them.
+  public List<String> blockers() {
+    return groups.keySet().stream()
+        .filter(cause -> cause.effect().isBlocker() && !cause.isSystem())
+        .map(cause -> cause.effect().description)
+        .distinct()
         .toList();
   }
 

@@ -25,6 +25,7 @@ class CompatibilityFindingsTest {
         .extracting(PreflightFinding::message)
         .containsExactly(
             "secrets: cannot be decrypted or decoded", "pods, services: updates are rejected");
+    assertThat(all.blockers()).containsExactly("cannot be decrypted or decoded");
   }
 
   @Test

@@ -55,6 +55,10 @@ public final class VersionChangeCommands {
       Parameter.toggle(
           "--ignore-kubelet-skew",
           "Proceed although kubelets would be outside the version skew policy.");
+  private static final Parameter IGNORE_OBJECTS =
+      Parameter.toggle(
+          "--ignore-stored-objects",
+          "Proceed although objects cannot be checked, or have CEL expressions that would be rejected.");
 
   /// The parameters of [#upgrade] and [#rollback].
   public static final List<Parameter> PARAMETERS =
@@ -65,6 +69,7 @@ public final class VersionChangeCommands {
           FAIL_ON_WARNINGS,
           IGNORE_SERVER,
           IGNORE_KUBELET_SKEW,
+          IGNORE_OBJECTS,
           FormatFlag.PARAMETER);
 
   private static final Pattern MINOR = Pattern.compile("v?(\\d+\\.\\d+)(\\.\\d+)?");
@@ -74,7 +79,18 @@ public final class VersionChangeCommands {
       "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=1";
 
   /// What the other version would do with the stored objects.
-  private record Scan(CompatibilityFindings.Summary objects, List<PreflightFinding> warnings) {
+  private record Scan(
+      CompatibilityFindings.Summary objects,
+      List<PreflightFinding> warnings,
+      List<String> blockers) {
+    Optional<String> obstacle() {
+      return blockers.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              "is blocked by stored objects (%s); fix them, or pass %s"
+                  .formatted(String.join("; ", blockers), IGNORE_OBJECTS.name()));
+    }
+
     /// @param plan a server's response, whose warnings do not cover stored objects
     ObjectValue addTo(ObjectValue plan) {
       List<Value> all = new ArrayList<>(plan.items("warnings"));
@@ -113,6 +129,7 @@ public final class VersionChangeCommands {
     boolean isDryRun = arguments.isTrue(DRY_RUN.name());
     boolean isConfirmed = arguments.isTrue(YES.name());
     boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
+    boolean ignoresObjects = arguments.isTrue(IGNORE_OBJECTS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = call.out();
     try (ApiClient client = call.clientFor(VersionChangeResult.class)) {
@@ -124,7 +141,8 @@ public final class VersionChangeCommands {
       Scan scan = scanObjects(client, target);
       ObjectValue report = scan.addTo(plan);
       VersionChangeResult change = ApiResponse.bind(report, VersionChangeResult.class);
-      Optional<String> obstacle = obstacle(change, failsOnWarnings);
+      Optional<String> obstacle =
+          obstacle(change, failsOnWarnings).or(() -> scan.obstacle().filter(_ -> !ignoresObjects));
       boolean proceeds = obstacle.isEmpty() && !isDryRun;
       // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
       if (!isJson || (proceeds && !isConfirmed)) {
@@ -210,7 +228,7 @@ public final class VersionChangeCommands {
           CompatibilityFindings.warning(
               "the server's release does not check custom resources; upgrade Binnacle first"));
     }
-    return new Scan(findings.summary(), warnings);
+    return new Scan(findings.summary(), warnings, findings.blockers());
   }
 
   private static boolean mayHaveCrds(ApiClient client) throws SpiException {
