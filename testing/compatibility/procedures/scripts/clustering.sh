@@ -50,7 +50,7 @@ for node in a b c; do
   prints "\"self\":\"$node\"" kubectl --kubeconfig all.kubeconfig --context "admin@binnacle/$node" get --raw /binnacle/members
 done
 stop tmp/a
-prints 'server "a" is not responding' binnacle kubeconfig add-nodes maker.kubeconfig --data-dir tmp/b
+refuses 'server "a" is not responding' binnacle kubeconfig add-nodes maker.kubeconfig --data-dir tmp/b
 prints 'maker' kubectl --kubeconfig maker.kubeconfig --context maker@binnacle/c auth whoami
 page operations/troubleshooting
 explained 'DIR belongs to a member of a cluster' binnacle dev --data-dir tmp/a

@@ -174,6 +174,13 @@ class LocalClustersIT {
     assertThat(kubectl("get configmaps -o name")).contains("configmap/new");
     assertThat(cluster("logs")).contains("binnacle is ready at");
 
+    String contexts = Files.readString(kubeconfig);
+    Files.writeString(kubeconfig, "[");
+    ProcessResult stale = run(JarServer.command(), "cluster start", home);
+    assertThat(stale.err()).contains("is running, but its context was not updated");
+    assertThat(stale.status()).isEqualTo(1);
+    Files.writeString(kubeconfig, contexts);
+
     // Scaling does not read the manifests.
     Files.delete(project.resolve("app.yaml"));
     for (int nodes : List.of(3, 2, 0)) {

@@ -70,7 +70,7 @@ class DoctorIT {
 
     c.kill();
     assertThat(doctor(a, 3)).contains("member [c]: member c is unreachable");
-    assertThat(doctor(c, 0)).contains("(no server is running there): no problems");
+    assertThat(doctor(c, 3)).contains("(no server is running there): 0 critical, 1 warning");
 
     start(
         c,

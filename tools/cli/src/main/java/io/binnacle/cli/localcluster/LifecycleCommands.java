@@ -1,5 +1,6 @@
 package io.binnacle.cli.localcluster;
 
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.files.DurableFile;
@@ -48,7 +49,7 @@ public final class LifecycleCommands {
     BackgroundServer server = new BackgroundServer(cluster);
     request.environment().err().println("creating " + cluster);
     try {
-      startServer(request, cluster, definition);
+      server.start(definition, request.environment());
       if (kubeconfig.isPresent()) {
         UserKubeconfigs.add(cluster, kubeconfig.get(), /* select= */ true);
       }
@@ -58,6 +59,7 @@ public final class LifecycleCommands {
       throw e;
     }
     DurableFile.delete(cluster.incompleteMarker());
+    awaitNodes(cluster, definition);
     printReady(request, cluster);
     kubeconfig.ifPresent(
         file ->
@@ -73,12 +75,12 @@ public final class LifecycleCommands {
       throw SpiException.misconfigured(
           "the creation of " + cluster + " was interrupted; run " + cluster.command("create"));
     }
-    if (new BackgroundServer(cluster).isRunning()) {
-      awaitNodes(request, cluster, definition);
-    } else {
-      startServer(request, cluster, withoutMissingManifests(request, cluster, definition));
+    BackgroundServer server = new BackgroundServer(cluster);
+    if (!server.isRunning()) {
+      server.start(withoutMissingManifests(request, cluster, definition), request.environment());
     }
-    refreshKubeconfig(request, cluster, definition);
+    refreshKubeconfig(cluster, definition);
+    awaitNodes(cluster, definition);
     printReady(request, cluster);
   }
 
@@ -181,39 +183,34 @@ public final class LifecycleCommands {
   static void resume(
       ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
       throws IOException, SpiException, InterruptedException {
-    startServer(request, cluster, definition.with(Setting.MANIFESTS, ""));
-    refreshKubeconfig(request, cluster, definition);
+    new BackgroundServer(cluster)
+        .start(definition.with(Setting.MANIFESTS, ""), request.environment());
+    refreshKubeconfig(cluster, definition);
+    awaitNodes(cluster, definition);
   }
 
-  private static void startServer(
-      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
-      throws IOException, SpiException, InterruptedException {
-    new BackgroundServer(cluster).start(definition, request.environment());
-    awaitNodes(request, cluster, definition);
-  }
-
-  private static void awaitNodes(
-      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition)
+  private static void awaitNodes(LocalCluster cluster, ClusterDefinition definition)
       throws SpiException, InterruptedException {
     Configuration configuration = definition.configuration(cluster);
     try (ApiClient client = ApiClient.ofGenerated(cluster.adminKubeconfig())) {
       if (!HollowNodeCount.await(client, configuration)) {
-        request.warn(
-            "%s does not have %d hollow nodes yet; see %s"
+        throw CommandErrors.failure(
+            "%s is running, but does not have %d hollow nodes yet; see %s"
                 .formatted(cluster, HollowNodeCount.of(configuration), cluster.command("logs")));
       }
     }
   }
 
   /// The server may have renewed its certificates.
-  private static void refreshKubeconfig(
-      ClusterCommandContext request, LocalCluster cluster, ClusterDefinition definition) {
+  private static void refreshKubeconfig(LocalCluster cluster, ClusterDefinition definition)
+      throws SpiException {
     try {
       if (definition.kubeconfig().isPresent()) {
         UserKubeconfigs.add(cluster, definition.kubeconfig().get(), /* select= */ false);
       }
     } catch (SpiException e) {
-      request.warn("the context was not updated: " + e.getMessage());
+      throw CommandErrors.failure(
+          cluster + " is running, but its context was not updated: " + e.getMessage(), e);
     }
   }
 

@@ -72,7 +72,7 @@ public final class DoctorCommand {
     Diagnosis diagnosis;
     if (isStopped) {
       NamedClusters.rejectNameFlag(configuration, call.environment());
-      diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer());
+      diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer()).with(List.of(stopped()));
     } else {
       try {
         diagnosis = request(call);
@@ -150,6 +150,12 @@ public final class DoctorCommand {
         default -> response.as(Diagnosis.class);
       };
     }
+  }
+
+  private static Finding stopped() {
+    return Check.SERVER.warning(
+        "the server is not running",
+        "start it; to check only the store of a stopped server, run \"binnacle verify\"");
   }
 
   private static Diagnosis noResponse(SpiException failure) {

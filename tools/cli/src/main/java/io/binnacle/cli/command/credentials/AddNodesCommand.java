@@ -1,5 +1,7 @@
 package io.binnacle.cli.command.credentials;
 
+import java.util.function.Consumer;
+import java.util.ArrayList;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.client.ServerContexts;
@@ -40,8 +42,9 @@ public final class AddNodesCommand {
     Path target = Files.exists(file) ? editable(file) : file;
     ServerContexts contexts = ServerContexts.of(file);
     ServerContexts.Result result;
+    List<String> missing = new ArrayList<>();
     try (ApiClient client = call.clientFor(MemberList.class)) {
-      result = contexts.add(findServers(client, call));
+      result = contexts.add(findServers(client, missing::add));
     }
     if (result.contexts().isEmpty()) {
       throw CommandErrors.failure(file + ": not changed, because no server responded");
@@ -54,6 +57,10 @@ public final class AddNodesCommand {
     TextTable table = new TextTable();
     result.contexts().forEach(context -> table.add(context.getKey(), context.getValue()));
     table.print(call.out());
+    if (!missing.isEmpty()) {
+      throw CommandErrors.failure(
+          String.join("; ", missing) + "; run this command again when all servers are available");
+    }
     return ExitStatus.CLEAN;
   }
 
@@ -70,8 +77,10 @@ public final class AddNodesCommand {
   }
 
   /// Returns the URL of each server that answers, by its name.
-  private static SequencedMap<String, String> findServers(ApiClient client, CommandCall call)
-      throws ClientException {
+  ///
+  /// @param missing receives a message for each other server
+  private static SequencedMap<String, String> findServers(
+      ApiClient client, Consumer<String> missing) throws ClientException {
     List<MemberList.Item> members = client.get(MemberList.PATH).as(MemberList.class).members();
     List<Long> ports =
         client.get(ENDPOINTS).object().objects("subsets").stream()
@@ -93,9 +102,7 @@ public final class AddNodesCommand {
       if (url.isPresent()) {
         servers.put(name, url.get());
       } else {
-        call.warn(
-            "server \"%s\" is not responding at %s; run this command again when it is available"
-                .formatted(name, host));
+        missing.accept("server \"%s\" is not responding at %s".formatted(name, host));
       }
     }
     return servers;

@@ -74,6 +74,14 @@ class DoctorCommandTest {
   }
 
   @Test
+  void aStoppedServerIsAWarning() throws Exception {
+    ServerHere.run("adopt", "--new-keys", "--data-dir=" + data());
+    CommandRun run = doctor("text");
+    assertThat(run.out()).contains("WARNING   server: the server is not running");
+    assertThat(run.status()).isEqualTo(3);
+  }
+
+  @Test
   void aRejectedCopyIsCritical() throws Exception {
     ServerHere.run("adopt", "--new-keys", "--data-dir=" + data());
     Files.writeString(data().resolve("store/duplicate"), "a copy\n");
