@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import java.util.TreeSet;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.storage.StorageProblem;
 import java.util.Collections;
@@ -19,7 +20,7 @@ record HashVerdict(Set<String> suspects, boolean isCertain) {
   static final HashVerdict SOUND = new HashVerdict(Set.of(), /* isCertain= */ true);
 
   HashVerdict {
-    suspects = Set.copyOf(suspects);
+    suspects = Collections.unmodifiableSet(new TreeSet<>(suspects));
   }
 
   /// Returns the verdict after another comparison.
@@ -32,7 +33,7 @@ record HashVerdict(Set<String> suspects, boolean isCertain) {
             .filter(hash -> Collections.frequency(hashes.values(), hash) > members / 2)
             .findFirst();
     if (majority.isEmpty()) {
-      return suspects.isEmpty() && Set.copyOf(hashes.values()).size() > 1
+      return suspects.isEmpty() && hashes.values().stream().distinct().count() > 1
           ? new HashVerdict(hashes.keySet(), /* isCertain= */ false)
           : this;
     }
