@@ -169,6 +169,10 @@ class BetweenStoresIT {
   void aMigrationChangesNeitherItsSourceNorAnOccupiedTarget(String store) throws Exception {
     useEmpty(store);
     serveOnce("data", store);
+    Path otherKeys = Files.createDirectories(folder.resolve("other/pki"));
+    for (String name : List.of("ca.crt", "ca.key", "sa.key", "sa.pub")) {
+      Files.copy(folder.resolve("data/pki").resolve(name), otherKeys.resolve(name));
+    }
     try (JarProcess other = start("other", store)) {
       assertThat(attempt("data", "migrate", "--to=h2").errorLine()).contains("other servers use");
       assertThat(other.stop()).isZero();

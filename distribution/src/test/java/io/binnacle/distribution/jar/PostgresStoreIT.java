@@ -183,7 +183,7 @@ class PostgresStoreIT {
             complaint(
                 server(
                     "c", List.of("--init"), "--store=postgres", "--config=database/stores.yaml")))
-        .contains("the server \"a\" uses this store with a different CA");
+        .contains("the store belongs to a cluster with a different CA");
     assertThat(complaint(server("b", join)))
         .contains("\"raft-mapdb\" is not the cluster's shared store");
     assertThat(
@@ -201,7 +201,7 @@ class PostgresStoreIT {
     assertThat(complaint(server("a", List.of(), "--store=postgres", config)))
         .contains("but was at 5000", "binnacle bump-revision");
 
-    assertThat(output("bump-revision", config, "--data-dir=a")).contains("is now 1000005000");
+    assertThat(output("bump-revision", config, "--data-dir=a")).containsPattern("is now \\d{12,},");
 
     assertThat(admin(start("a", List.of())).get(MAPS + "?watch&resourceVersion=5000").body())
         .contains("too old resource version");

@@ -188,7 +188,7 @@ public record ServerOptions(
     if (!maintenance.hasGeneratedBackupKey()) {
       unused.add(SharedKey.BACKUP);
     }
-    return new KeyDirectory(dataDirectory, Set.copyOf(unused));
+    return new KeyDirectory(dataDirectory, HashTables.setOf(unused));
   }
 
   public KubernetesFeatures features() {

@@ -72,11 +72,11 @@ class DoctorIT {
     assertThat(doctor(a, 3)).contains("member [c]: member c is unreachable");
     assertThat(doctor(c, 3)).contains("(no server is running there): 0 critical, 1 warning");
 
-    start(
-        c,
-        "--controllers=deployment-controller",
-        "--authorization-mode=AlwaysAllow",
-        "--encrypt-secrets");
+    Path keys = c.data().resolve("pki/secrets-encryption.yaml");
+    String other = "  - aesgcm: {keys: [{name: other, secret: %s}]}\n".formatted("A".repeat(32));
+    Files.writeString(
+        keys, Files.readString(keys).replace("  providers:\n", "  providers:\n" + other));
+    start(c, "--controllers=deployment-controller", "--authorization-mode=AlwaysAllow");
     assertThat(doctor(a, 3))
         .contains(
             "differ in controllers: deployment-controller only on c",
