@@ -19,6 +19,7 @@ import io.binnacle.kernel.rendering.ListRendering;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.threads.ClientThreadLimit;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -76,8 +77,7 @@ public final class ListOperation implements Operation {
       RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
     String namespace = target.key().namespace();
     if (options.continueToken().isEmpty()) {
-      ResourceSnapshot snapshot =
-          store.snapshot(target.definition(), options.listVersion(), target.request().deadline());
+      ResourceSnapshot snapshot = snapshot(target, options.listVersion());
       ClientThreadLimit.awaitTurn();
       Optional<ObjectKey> onlyKey = selection.onlyKey(target);
       return onlyKey.isPresent()
@@ -110,12 +110,22 @@ public final class ListOperation implements Operation {
     return ignoresLimit ? 0 : options.limit();
   }
 
+  private ResourceSnapshot snapshot(RequestTarget target, ListVersion version) {
+    Deadline deadline = target.request().deadline();
+    ResourceSnapshot snapshot = store.snapshot(target.definition(), version, deadline);
+    if (version instanceof ListVersion.Exact(long revision)) {
+      store.requireVisibleHistory(
+          target.definition(), target.key().namespace(), revision, deadline);
+    }
+    return snapshot;
+  }
+
   /// Returns the state at the revision of the first page. If that revision is compacted, the error
   /// has a token with which the client can continue at the newest revision.
   private ResourceSnapshot snapshot(
       RequestTarget target, ListVersion listVersion, ContinueToken token) {
     try {
-      return store.snapshot(target.definition(), listVersion, target.request().deadline());
+      return snapshot(target, listVersion);
     } catch (ApiException failed) {
       if (failed.status().code() != 410) {
         throw failed;

@@ -69,6 +69,10 @@ public final class WatchOperation implements Operation {
     }
     RequestMemory.Scope initialEvents = RequestMemory.current().scope();
     try {
+      if (start instanceof WatchStart.After(long revision)) {
+        store.requireVisibleHistory(
+            target.definition(), target.key().namespace(), revision, target.request().deadline());
+      }
       Watcher watcher =
           store.watch(
               target.definition(),

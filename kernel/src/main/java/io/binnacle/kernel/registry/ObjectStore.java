@@ -33,6 +33,7 @@ public final class ObjectStore implements AutoCloseable {
   private final WatchCache cache;
   private final Runnable unfollow;
   private final StorageMetrics metrics;
+  private volatile HistoryLimit historyLimit = HistoryLimit.NONE;
 
   /// Is called after each write, before the response to it is sent.
   @FunctionalInterface
@@ -430,6 +431,31 @@ public final class ObjectStore implements AutoCloseable {
       throw notConverted.error();
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
+    }
+  }
+
+  /// Sets the limit for [#requireVisibleHistory]. It may read from this store.
+  public void limitHistory(HistoryLimit limit) {
+    historyLimit = limit;
+  }
+
+  /// Checks that a client may list at an earlier revision, or watch from it. It may unless an
+  /// object has changed since in the part that the [HistoryLimit] hides. Selectors do not count,
+  /// because the result would tell which ones match a hidden object.
+  ///
+  /// @throws ApiException 410
+  public void requireVisibleHistory(
+      ResourceDefinition resource, String namespace, long revision, Deadline deadline) {
+    long hidden = historyLimit.hiddenUpTo(resource, namespace, revision, deadline);
+    if (hidden <= revision) {
+      return;
+    }
+    WatchStart start = new WatchStart.After(revision);
+    try (Watcher changes = watch(resource, namespace, ObjectFilter.READABLE, start, deadline)) {
+      Watcher.Batch first = changes.take(1);
+      if (first.ended() || first.events().stream().anyMatch(event -> event.revision() <= hidden)) {
+        throw StorageErrors.tooOldVersion(revision, hidden);
+      }
     }
   }
 

@@ -12,11 +12,13 @@ import java.time.Clock;
 public record DashboardStore(ObjectStore objects, ReadYourWrites writes, RetainedChanges changes) {
 
   /// @param storage the store of `objects`, which returns decrypted values
-  public static DashboardStore of(ObjectStore objects, StorageBackend storage, Clock clock) {
+  /// @param limitsSecrets see [RetainedChanges#valuesStart]
+  public static DashboardStore of(
+      ObjectStore objects, StorageBackend storage, boolean limitsSecrets, Clock clock) {
     RevisionTimes times = new RevisionTimes(clock, () -> compactedRevision(storage));
     objects.onCommit(times::add);
     return new DashboardStore(
-        objects, new ReadYourWrites(objects), new RetainedChanges(storage, times));
+        objects, new ReadYourWrites(objects), new RetainedChanges(storage, times, limitsSecrets));
   }
 
   private static long compactedRevision(StorageBackend storage) {

@@ -153,6 +153,9 @@ final class ObjectViews implements OperationDispatcher {
         key.namespace().isEmpty() || mayListInAllNamespaces(request)
             ? 0
             : open.changes().namespaceStart(key.namespace(), last, request.deadline());
+    if (showsSecrets(request)) {
+      start = Math.max(start, open.changes().valuesStart(definition.address()));
+    }
     RevisionHistory.Report history =
         RevisionHistory.read(
             open.changes(),

@@ -37,6 +37,7 @@ import io.binnacle.server.request.RequestComponents;
 import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.views.core.v1.Node;
 import java.util.List;
@@ -102,7 +103,13 @@ public final class StoreLoader {
         .hideCaches(address -> DormantResources.isDormant(api.catalog().get(), address));
     runtime.lifecycle().closeAt(ShutdownStage.WATCHES, objects::endWatches);
     runtime.lifecycle().closeAt(ShutdownStage.WATCH_CACHE, objects);
-    DashboardStore dashboard = DashboardStore.of(objects, forObjects, runtime.clock());
+    // Only dev has a long history by default.
+    boolean limitsSecrets = options.peers().isEmpty() && !options.ephemeral();
+    DashboardStore dashboard =
+        DashboardStore.of(objects, forObjects, limitsSecrets, runtime.clock());
+    ResourceDefinition namespaces =
+        api.builtIn().find(GroupVersionResource.core("namespaces")).orElseThrow();
+    objects.limitHistory(new HiddenHistory(objects, dashboard.changes(), namespaces));
     StoreRetries.whileUnavailable(
         () -> {
           objects.start();

@@ -1,10 +1,12 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.registry.StorageErrors;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.memory.RequestMemory;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
 import io.binnacle.spi.storage.Consistency;
@@ -20,6 +22,7 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
 import io.binnacle.spi.value.Bytes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,8 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class RetainedChanges {
   private static final String NAMESPACES = StorageKeys.ROOT + "namespaces/";
 
+  /// kube-apiserver's default `--etcd-compaction-interval`.
+  private static final Duration SECRET_HISTORY = Duration.ofMinutes(5);
+
   private final StorageBackend storage;
   private final RevisionTimes times;
+  private final boolean limitsSecrets;
 
   /// Receives the changes in order, on the thread of a subscription, with the request's memory.
   @FunctionalInterface
@@ -46,7 +53,9 @@ public final class RetainedChanges {
   }
 
   /// @param storage returns decrypted values
-  public RetainedChanges(StorageBackend storage, RevisionTimes times) {
+  /// @param limitsSecrets whether the store keeps its history for longer than Kubernetes does
+  public RetainedChanges(StorageBackend storage, RevisionTimes times, boolean limitsSecrets) {
+    this.limitsSecrets = limitsSecrets;
     this.storage = storage;
     this.times = times;
   }
@@ -94,6 +103,18 @@ public final class RetainedChanges {
   long compactedRevision() {
     try {
       return storage.maintenance().compactedRevision();
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
+  }
+
+  /// Returns the revision after which the earlier values of a resource's objects may be read. A
+  /// user who gets access to Secrets must not find those that were replaced hours before.
+  public long valuesStart(GroupVersionResource resource) {
+    try {
+      return limitsSecrets && SecretValues.isSecret(resource)
+          ? times.olderThan(SECRET_HISTORY, storage.store().revision(Consistency.LOCAL))
+          : 0;
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }

@@ -1,6 +1,7 @@
 package io.binnacle.dashboard.history;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class RevisionTimes {
   private long[] revisions = new long[MIN_ROOM];
   private long[] millis = new long[MIN_ROOM];
   private int size;
+  private long newest;
 
   /// @param compactedRevision returns the oldest revision whose time is needed
   public RevisionTimes(Clock clock, LongSupplier compactedRevision) {
@@ -37,6 +39,7 @@ public final class RevisionTimes {
     long now = clock.millis();
     lock.lock();
     try {
+      newest = revision;
       if (size > 0 && Math.abs(now - millis[size - 1]) < PRECISION_MILLIS) {
         return;
       }
@@ -64,6 +67,26 @@ public final class RevisionTimes {
     try {
       int index = sampleOf(revision);
       return index < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis[index]));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Returns the newest revision that arrived at least this long ago, or before the first sample.
+  ///
+  /// @param current the store's revision, which counts until the first one arrives
+  long olderThan(Duration age, long current) {
+    long time = clock.millis() - age.toMillis();
+    lock.lock();
+    try {
+      int later = size;
+      while (later > 0 && millis[later - 1] > time) {
+        later--;
+      }
+      if (later < size) {
+        return revisions[later] - 1;
+      }
+      return size == 0 ? current : newest;
     } finally {
       lock.unlock();
     }

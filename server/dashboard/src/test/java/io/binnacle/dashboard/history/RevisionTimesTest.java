@@ -31,6 +31,20 @@ class RevisionTimesTest {
   }
 
   @Test
+  void theRevisionOfAnAgeIncludesThoseThatShareItsSample() {
+    Duration age = Duration.ofMillis(100);
+    assertThat(times.olderThan(age, 4)).isEqualTo(4);
+    add(5, 100);
+    add(6, 104);
+    assertThat(times.olderThan(age, 6)).isEqualTo(4);
+    add(9, 220);
+    add(10, 221);
+    assertThat(times.olderThan(age, 10)).isEqualTo(8);
+    now = now.plus(age);
+    assertThat(times.olderThan(age, 11)).isEqualTo(10);
+  }
+
+  @Test
   void aDayOfRevisionsKeepsItsExactTimes() {
     long last = Duration.ofDays(1).dividedBy(Duration.ofMillis(400));
     for (long revision = 1; revision <= last; revision++) {
