@@ -57,5 +57,10 @@
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>spi-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

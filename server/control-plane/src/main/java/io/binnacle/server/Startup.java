@@ -380,7 +380,8 @@ final class Startup {
         api.objects(),
         open.requests()::handleAsServer,
         store.backend(),
-        options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS));
+        options.controllers().includes(ControllerOptions.SERVICE_ACCOUNTS),
+        options.maintenance().backupKey());
   }
 
   private void closeAt(ShutdownStage stage, AutoCloseable part) {

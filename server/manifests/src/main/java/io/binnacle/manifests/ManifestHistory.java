@@ -2,6 +2,7 @@ package io.binnacle.manifests;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.storage.Change;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Records in the store which manifests the cluster has loaded, so that a restart, or another
 /// server with the same files, does not undo later changes. Each object has a key
@@ -26,15 +28,20 @@ final class ManifestHistory {
   private static final int ENTRIES_PER_COMMIT = 100;
 
   private final Store store;
+  private final Optional<BackupKey> secretKey;
   private final Map<Bytes, Bytes> entries = new HashMap<>();
   private final List<Change> unsaved = new ArrayList<>();
 
-  private ManifestHistory(Store store) {
+  private ManifestHistory(Store store, Optional<BackupKey> secretKey) {
+    this.secretKey = secretKey;
     this.store = store;
   }
 
-  static ManifestHistory read(Store store) throws StorageException, InterruptedException {
-    ManifestHistory history = new ManifestHistory(store);
+  /// @param secretKey keeps readers of the store from guessing a Secret by its hash, which
+  ///   encryption at rest does not cover
+  static ManifestHistory read(Store store, Optional<BackupKey> secretKey)
+      throws StorageException, InterruptedException {
+    ManifestHistory history = new ManifestHistory(store, secretKey);
     KeyRange range = KeyRange.prefix(Bytes.utf8(PREFIX));
     StoreRetries.whileUnavailable(() -> store.list(range, ListOptions.latest()))
         .entries()
@@ -44,7 +51,25 @@ final class ManifestHistory {
 
   /// Whether the object was loaded as it is written now.
   boolean isLoaded(ManifestObject object) {
-    return Objects.equals(content(object), entries.get(key(object)));
+    return Objects.equals(stored(object), entries.get(key(object)));
+  }
+
+  /// Replaces the plain hash that a server without the key has stored for a Secret.
+  void protect(ManifestObject object) throws StorageException, InterruptedException {
+    if (isKeyed(object) && content(object).equals(entries.get(key(object)))) {
+      add(object);
+    }
+  }
+
+  private boolean isKeyed(ManifestObject object) {
+    return secretKey.isPresent() && object.is("Secret") && !object.isExported();
+  }
+
+  private Bytes stored(ManifestObject object) {
+    Bytes content = content(object);
+    return isKeyed(object)
+        ? Bytes.utf8(secretKey.orElseThrow().keyedHash(content.utf8()))
+        : content;
   }
 
   /// Whether the object was never loaded, not even with other content.
@@ -54,7 +79,7 @@ final class ManifestHistory {
 
   void add(ManifestObject object) throws StorageException, InterruptedException {
     Bytes key = key(object);
-    Bytes content = content(object);
+    Bytes content = stored(object);
     entries.put(key, content);
     unsaved.add(new Change.Put(key, content, 0));
     if (unsaved.size() == ENTRIES_PER_COMMIT) {

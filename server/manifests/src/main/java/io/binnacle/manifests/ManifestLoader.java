@@ -1,5 +1,6 @@
 package io.binnacle.manifests;
 
+import io.binnacle.cluster.backup.BackupKeySource;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -71,12 +72,14 @@ public final class ManifestLoader {
   ///
   /// @param pipeline handles requests as an administrator
   /// @param createsServiceAccounts whether a controller will create the ServiceAccounts `default`
+  /// @param backupKey see [ManifestHistory#read]
   public record Target(
       Supplier<ResourceCatalog> catalog,
       ObjectReader objects,
       Function<RawRequest, Response> pipeline,
       StorageBackend storage,
-      boolean createsServiceAccounts) {}
+      boolean createsServiceAccounts,
+      Optional<BackupKeySource> backupKey) {}
 
   private ManifestLoader(List<ManifestObject> objects, Target target, ManifestHistory history) {
     this.objects = objects;
@@ -102,7 +105,14 @@ public final class ManifestLoader {
 
   private static void load(List<ManifestObject> objects, Target target)
       throws SpiException, InterruptedException {
-    ManifestHistory history = ManifestHistory.read(target.storage().store());
+    Optional<BackupKeySource> source = target.backupKey();
+    ManifestHistory history =
+        ManifestHistory.read(
+            target.storage().store(),
+            source.isPresent() ? Optional.of(source.get().read()) : Optional.empty());
+    for (ManifestObject object : objects) {
+      history.protect(object);
+    }
     ManifestLoader loader = new ManifestLoader(objects, target, history);
     loader.requireNewClusterForExports(target.storage());
     try {

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.backup.BackupKey;
+import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.tck.storage.ReferenceStore;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,5 +313,36 @@ class StartupManifestsTest {
             "/binnacle/manifests/"
                 + "bb82030dbc2bcaba32a90bf2e207a84a856fc5f033b77c480836ab6f77f40f19");
     assertThat(ManifestHistory.content(exported).utf8()).isEqualTo("exported");
+  }
+
+  /// The keyed hash is stored data too.
+  @Test
+  void theHashOfASecretNeedsTheBackupKeyAndReplacesAPlainOne() throws Exception {
+    ManifestObject secret =
+        read("{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: default}}")
+            .objects()
+            .getFirst();
+    Optional<BackupKey> key = Optional.of(BackupKey.parse("key", new byte[32]));
+    try (ReferenceStore backend = new ReferenceStore(System::nanoTime, Duration.ZERO)) {
+      backend.start();
+      ManifestHistory plain = ManifestHistory.read(backend.store(), Optional.empty());
+      plain.add(secret);
+      plain.save();
+
+      ManifestHistory keyed = ManifestHistory.read(backend.store(), key);
+      keyed.protect(secret);
+      keyed.save();
+
+      assertThat(ManifestHistory.read(backend.store(), key).isLoaded(secret)).isTrue();
+      assertThat(
+              backend
+                  .store()
+                  .read(ManifestHistory.key(secret), ReadOptions.latest())
+                  .entry()
+                  .orElseThrow()
+                  .value()
+                  .utf8())
+          .isEqualTo("85e2388dabeb73b5777ae584ba7377eeacbab12ab560be19dc88c66854c83a68");
+    }
   }
 }

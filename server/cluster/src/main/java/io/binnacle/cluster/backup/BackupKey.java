@@ -1,5 +1,6 @@
 package io.binnacle.cluster.backup;
 
+import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextDecoder;
 import io.binnacle.spi.value.Bytes;
@@ -29,6 +30,7 @@ public final class BackupKey {
   private static final String CONTENT_PURPOSE = "binnacle backup 1 content";
   private static final String KEY_CHECK_PURPOSE = "binnacle backup 1 proof";
   private static final String ID_PURPOSE = "binnacle backup key id";
+  private static final String HASH_PURPOSE = "binnacle keyed hash";
   private static final int ID_BYTES = 8;
 
   private final SecretKey secret;
@@ -55,6 +57,12 @@ public final class BackupKey {
   /// As [#read], for the content of a file.
   public static BackupKey parse(String file, byte[] content) throws BackupException {
     return of(content).orElseThrow(() -> notAKeyError(content).withPrefix(file));
+  }
+
+  /// Returns a hash of a text, which nobody can check a guess against without this key.
+  public String keyedHash(String text) {
+    return HexFormat.of()
+        .formatHex(derive(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), HASH_PURPOSE, LENGTH));
   }
 
   /// Returns the content of a key file with this key.
