@@ -16,7 +16,8 @@ enum EarlierRelease {
   V0_2_0("9ed88405", "0.1.0-SNAPSHOT"),
   V0_3_0("525a9418", "0.3.0"),
   V0_4_0("d78fc1f0", "0.4.0"),
-  V0_5_0("799fc988", "0.5.0");
+  V0_5_0("799fc988", "0.5.0"),
+  V0_6_0("1678a633", "0.6.0");
 
   private final String commit;
   private final String reportedVersion;
