@@ -11,7 +11,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <binnacle.version>0.6.0</binnacle.version>
+    <binnacle.version>0.7.0-SNAPSHOT</binnacle.version>
     <josdk.version>5.2.3</josdk.version>
   </properties>
 
