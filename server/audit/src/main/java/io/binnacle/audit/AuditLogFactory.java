@@ -103,7 +103,7 @@ public final class AuditLogFactory {
     if (options.policy().isEmpty()) {
       return;
     }
-    AuditPolicyReader.check(options.policy().get());
+    var _ = AuditPolicyReader.read(options.policy().get());
     if (options.log().isPresent() && !options.log().get().path().equals(STANDARD_OUTPUT)) {
       checkWritable(Path.of(options.log().get().path()));
     }

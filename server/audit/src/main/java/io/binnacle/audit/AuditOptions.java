@@ -1,5 +1,7 @@
 package io.binnacle.audit;
 
+import io.binnacle.spi.SpiException;
+import java.nio.file.Files;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,14 @@ public record AuditOptions(
 
   public AuditOptions {
     sinks = List.copyOf(sinks);
+  }
+
+  /// Rejects the fields of the policy that a server, like kube-apiserver, would ignore. Skips a
+  /// pipe, which can be read only once.
+  public void requireKnownFields() throws SpiException {
+    if (policy.isPresent() && Files.isRegularFile(policy.get())) {
+      AuditPolicyReader.check(policy.get());
+    }
   }
 
   /// The options of the log file.

@@ -98,6 +98,7 @@ public final class ConfigCommands {
       checkKubernetes(call, options);
       options.manifests().warnings().forEach(call::warn);
       StartCheck.run(options, plugins).forEach(note -> call.print("note: " + note));
+      options.audit().requireKnownFields();
       if (!options.manifests().isEmpty()) {
         checkManifests(call, options, plugins);
       }
