@@ -165,12 +165,13 @@ public final class CompatibilityFindings {
         .toList();
   }
 
-  /// Returns the effects that stop a change unless the administrator accepts them.
-  public List<String> blockers() {
+  /// Returns a blocker for each resource with an effect that needs the administrator's consent.
+  public List<PreflightFinding> blockers(String remedy) {
     return groups.keySet().stream()
         .filter(cause -> cause.effect().isBlocker() && !cause.isSystem())
-        .map(cause -> cause.effect().description)
+        .map(cause -> cause.resource() + ": " + cause.effect().description + "; " + remedy)
         .distinct()
+        .map(message -> new PreflightFinding("stored-objects", /* isBlocker= */ true, message))
         .toList();
   }
 

@@ -25,7 +25,9 @@ class CompatibilityFindingsTest {
         .extracting(PreflightFinding::message)
         .containsExactly(
             "secrets: cannot be decrypted or decoded", "pods, services: updates are rejected");
-    assertThat(all.blockers()).containsExactly("cannot be decrypted or decoded");
+    assertThat(all.blockers("fix it"))
+        .extracting(PreflightFinding::message)
+        .containsExactly("secrets: cannot be decrypted or decoded; fix it");
   }
 
   @Test

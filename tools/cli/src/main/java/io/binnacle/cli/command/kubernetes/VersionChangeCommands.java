@@ -82,20 +82,17 @@ public final class VersionChangeCommands {
   private record Scan(
       CompatibilityFindings.Summary objects,
       List<PreflightFinding> warnings,
-      List<String> blockers) {
-    Optional<String> obstacle() {
-      return blockers.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "is blocked by stored objects (%s); fix them, or pass %s"
-                  .formatted(String.join("; ", blockers), IGNORE_OBJECTS.name()));
+      List<PreflightFinding> blockers) {
+    /// @param plan a server's response, whose findings do not cover stored objects
+    ObjectValue addTo(ObjectValue plan) {
+      ObjectValue report = append(plan, "warnings", warnings).with("objects", Json.tree(objects));
+      return blockers.isEmpty() ? report : append(report, "blockers", blockers);
     }
 
-    /// @param plan a server's response, whose warnings do not cover stored objects
-    ObjectValue addTo(ObjectValue plan) {
-      List<Value> all = new ArrayList<>(plan.items("warnings"));
-      warnings.forEach(warning -> all.add(Json.tree(warning)));
-      return plan.with("warnings", new ListValue(all)).with("objects", Json.tree(objects));
+    private static ObjectValue append(ObjectValue plan, String list, List<PreflightFinding> more) {
+      List<Value> all = new ArrayList<>(plan.items(list));
+      more.forEach(finding -> all.add(Json.tree(finding)));
+      return plan.with(list, new ListValue(all));
     }
   }
 
@@ -138,11 +135,10 @@ public final class VersionChangeCommands {
         printResult(plan, isJson, out);
         return ExitStatus.CLEAN;
       }
-      Scan scan = scanObjects(client, target);
+      Scan scan = scanObjects(client, target, ignoresObjects);
       ObjectValue report = scan.addTo(plan);
       VersionChangeResult change = ApiResponse.bind(report, VersionChangeResult.class);
-      Optional<String> obstacle =
-          obstacle(change, failsOnWarnings).or(() -> scan.obstacle().filter(_ -> !ignoresObjects));
+      Optional<String> obstacle = obstacle(change, failsOnWarnings);
       boolean proceeds = obstacle.isEmpty() && !isDryRun;
       // Nobody confirms what they have not seen, and the JSON stays alone on standard output.
       if (!isJson || (proceeds && !isConfirmed)) {
@@ -210,7 +206,8 @@ public final class VersionChangeCommands {
     return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  private static Scan scanObjects(ApiClient client, String target) throws SpiException {
+  private static Scan scanObjects(ApiClient client, String target, boolean ignoresObjects)
+      throws SpiException {
     CompatibilityFindings findings = new CompatibilityFindings();
     Optional<String> position = Optional.of("");
     boolean checksCustomResources = true;
@@ -228,7 +225,12 @@ public final class VersionChangeCommands {
           CompatibilityFindings.warning(
               "the server's release does not check custom resources; upgrade Binnacle first"));
     }
-    return new Scan(findings.summary(), warnings, findings.blockers());
+    return new Scan(
+        findings.summary(),
+        warnings,
+        ignoresObjects
+            ? List.of()
+            : findings.blockers("fix that, or pass " + IGNORE_OBJECTS.name()));
   }
 
   private static boolean mayHaveCrds(ApiClient client) throws SpiException {
