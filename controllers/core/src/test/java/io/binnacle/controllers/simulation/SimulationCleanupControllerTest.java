@@ -6,7 +6,7 @@ import java.util.Map;
 import java.nio.file.Path;
 import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.kinds.simulation.SimulatedVolumes;
-import io.binnacle.controllers.loadbalancer.LoadBalancers;
+import io.binnacle.controllers.common.service.LoadBalancers;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.loadbalancer;
+package io.binnacle.controllers.common.service;
 
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
@@ -26,7 +26,7 @@ public record AddressPool(String range, long first, long last) {
                     "address-pool must be an IPv4 range such as 192.0.2.0/24, not " + range));
   }
 
-  static AddressPool parse(String range) throws SpiException {
+  public static AddressPool parse(String range) throws SpiException {
     Cidr cidr = parseRange(range);
     long size = 1L << (BITS - cidr.prefixLength());
     long start = cidr.networkAddress().bits().longValue();
@@ -35,7 +35,7 @@ public record AddressPool(String range, long first, long last) {
         : new AddressPool(range, start + 1, start + size - 2);
   }
 
-  boolean contains(String address) {
+  public boolean contains(String address) {
     return IpAddress.parse(address)
         .filter(ip -> ip.isIpv4() && ip.form() != IpAddress.Form.MAPPED)
         .map(ip -> ip.bits().longValue())
@@ -44,7 +44,7 @@ public record AddressPool(String range, long first, long last) {
   }
 
   /// Returns the first address that is free.
-  Optional<String> firstFree(Predicate<String> isFree) {
+  public Optional<String> firstFree(Predicate<String> isFree) {
     for (long number = first; number <= last; number++) {
       String address =
           "%d.%d.%d.%d"

@@ -1,4 +1,4 @@
-package io.binnacle.controllers.loadbalancer;
+package io.binnacle.controllers.common.service;
 
 import io.binnacle.views.meta.v1.ObjectMeta;
 import io.binnacle.views.core.v1.LoadBalancerIngress;
