@@ -3,6 +3,7 @@ package io.binnacle.backend.etcd;
 import io.binnacle.backend.etcd.client.EtcdClient;
 import io.binnacle.backend.etcd.client.Rpc;
 import io.binnacle.mvcc.Backup;
+import io.binnacle.mvcc.BackupWriter;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.SpiException;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Compaction, snapshots and status. Thread-safe.
 final class EtcdMaintenance implements Maintenance {
@@ -73,26 +75,36 @@ final class EtcdMaintenance implements Maintenance {
     return backend.session().compacted().get();
   }
 
+  /// Streams the values, because a server backs itself up unasked and has no heap for a second
+  /// copy. An output that is slower than the retained history fails with `COMPACTED`.
   @Override
   public long snapshot(OutputStream out) throws StorageException {
     Session session = backend.session();
-    StoreRevision state = stateAt(session.store().revision(Consistency.LINEARIZABLE));
+    long revision = session.store().revision(Consistency.LINEARIZABLE);
     SortedMap<Long, Long> leases = new TreeMap<>();
     session.leases().list().forEach(lease -> leases.put(lease.id(), lease.ttl().toMillis()));
-    for (Entry entry : state.state()) {
-      if (entry.leaseId() != 0) {
-        leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
-      }
-    }
+    AtomicInteger count = new AtomicInteger();
+    session
+        .store()
+        .scan(
+            revision,
+            /* keysOnly= */ true,
+            entry -> {
+              var _ = count.incrementAndGet();
+              if (entry.leaseId() != 0) {
+                leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
+              }
+            });
     try {
-      Backup.write(state, leases, out);
+      BackupWriter writer = new BackupWriter(out, revision, leases, count.get());
+      session.store().scan(revision, /* keysOnly= */ false, writer::add);
+      writer.finish();
     } catch (IOException e) {
       throw new StorageException(Code.CLOSED, "cannot write the snapshot: " + e.getMessage(), e);
     }
-    return state.number();
+    return revision;
   }
 
-  /// Reads all entries into memory, so that a slow output cannot run into a compaction.
   private StoreRevision stateAt(long revision) throws StorageException {
     List<Entry> entries = new ArrayList<>();
     backend.session().store().scan(revision, entries::add);

@@ -98,12 +98,23 @@ final class EtcdStore implements Store {
 
   /// Passes all entries at one revision to a consumer, with a new deadline for each page.
   void scan(long revision, Consumer<Entry> consumer) throws StorageException {
+    scan(revision, /* keysOnly= */ false, consumer::accept);
+  }
+
+  @FunctionalInterface
+  interface EntryVisitor<E extends Exception> {
+    void visit(Entry entry) throws E;
+  }
+
+  <E extends Exception> void scan(long revision, boolean keysOnly, EntryVisitor<E> visitor)
+      throws StorageException, E {
     Optional<Bytes> next = Optional.of(Bytes.empty());
     while (next.isPresent()) {
-      ListOptions options =
-          new ListOptions(ReadOptions.at(revision), PAGE_SIZE - 1, /* keysOnly= */ false);
+      ListOptions options = new ListOptions(ReadOptions.at(revision), PAGE_SIZE - 1, keysOnly);
       Page page = list(KeyRange.all().from(next.get()), options);
-      page.entries().forEach(consumer);
+      for (Entry entry : page.entries()) {
+        visitor.visit(entry);
+      }
       next = page.next();
     }
   }

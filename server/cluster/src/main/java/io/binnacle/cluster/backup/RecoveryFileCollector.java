@@ -66,6 +66,9 @@ public final class RecoveryFileCollector {
     Optional<RecordedSettings> settings = Optional.empty();
     try {
       settings = RecordedSettings.read(data);
+      if (settings.isEmpty()) {
+        skipped.add(data.resolve(RecordedSettings.FILE) + ": no such file; restart the server");
+      }
     } catch (IOException e) {
       skipped.add(data.resolve(RecordedSettings.FILE) + ": " + FileErrors.reason(e));
     }
