@@ -14,9 +14,12 @@ import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.StorageBackend;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /// Where a server gets its keys and its store, and the steps of startup that depend on this.
 sealed interface ServerOrigin {
@@ -53,9 +56,21 @@ sealed interface ServerOrigin {
       }
       IssuedKeys issued = IssuedKeys.open(options, runtime.clock());
       if (options.maintenance().hasGeneratedBackupKey()) {
-        SharedKey.BACKUP.createIfMissing(issued.directory(), runtime.clock());
+        createBackupKey(issued.directory(), runtime.clock());
       }
       return ServerKeys.open(options, issued, runtime.fileWatcher());
+    }
+
+    /// A failure is only logged, so that an upgraded server with a full disk still starts.
+    private static void createBackupKey(Path pki, Clock clock) {
+      try {
+        SharedKey.BACKUP.createIfMissing(pki, clock);
+      } catch (SpiException e) {
+        LoggerFactory.getLogger(ServerOrigin.class)
+            .atError()
+            .addKeyValue("cause", e.getMessage())
+            .log("cannot create the backup key; backups fail until you fix that and restart");
+      }
     }
 
     @Override

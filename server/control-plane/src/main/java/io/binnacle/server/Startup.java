@@ -41,6 +41,7 @@ import io.binnacle.server.storage.ServerLeadership;
 import io.binnacle.server.storage.StartupErrors;
 import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.server.storage.StoreLoader;
+import io.binnacle.server.storage.StoreMaintenance;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.server.storage.StoreServices;
 import io.binnacle.spi.PeerNetwork;
@@ -158,6 +159,12 @@ final class Startup {
     Optional<OpenStore> open = Optional.empty();
     try (StartProgress progress =
         new StartProgress("starting the store", store.leadership()::quorumFailure)) {
+      options
+          .maintenance()
+          .backups()
+          .ifPresent(
+              backups ->
+                  StoreMaintenance.backupBudget(options, backups, runtime.clock()).giveWay());
       extensions.startStore(store.backend());
       frontend = listening.await();
       checkStore(store, progress);
@@ -278,7 +285,7 @@ final class Startup {
       throws SpiException, InterruptedException {
     StorageBackend backend = store.backend();
     Path data = options.dataDirectory();
-    SharedStoreCa.enforce(backend, data, runtime.background());
+    SharedStoreCa.enforce(backend, data, store.existed(), runtime.background());
     if (!options.isStoreOnly()) {
       FeatureCheck features = new FeatureCheck(backend, progress::enter);
       features.requireKnown();

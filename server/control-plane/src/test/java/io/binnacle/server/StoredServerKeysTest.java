@@ -64,7 +64,7 @@ class StoredServerKeysTest {
                         "server/cluster/src/test/resources/io/binnacle/cluster/rotation/ca.crt")));
         BackgroundTasks background = new BackgroundTasks()) {
       Files.copy(authority, Files.createDirectory(data.resolve("pki")).resolve("ca.crt"));
-      SharedStoreCa.enforce(member, data, background);
+      SharedStoreCa.enforce(member, data, /* hasUsedStore= */ false, background);
     }
   }
 
@@ -103,6 +103,12 @@ class StoredServerKeysTest {
     assertThatThrownBy(() -> enforceAuthority(server))
         .hasMessageContaining("the store belongs to a cluster with a different CA");
     assertThat(read(AUTHORITY)).isEqualTo("a\n" + OTHER_HASH);
+  }
+
+  @Test
+  void aNewServerDoesNotTakeOverAStoreThatWasFilledWithoutAServer() throws Exception {
+    write("/registry/namespaces/default", "{}");
+    assertThatThrownBy(() -> enforceAuthority("a")).hasMessageContaining("a different CA");
   }
 
   @Test

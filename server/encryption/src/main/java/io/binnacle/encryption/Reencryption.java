@@ -2,6 +2,7 @@ package io.binnacle.encryption;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.registry.StorageKeys;
+import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -86,6 +87,31 @@ public final class Reencryption {
       throw undecryptable.get();
     }
     return new Pass(rewritten, isComplete);
+  }
+
+  /// Returns the key that an object needs and the configuration lacks, although the server may
+  /// still have the object in memory; empty if there is none.
+  public Optional<String> missingKey() throws StorageException {
+    Encryption current = encryption.get();
+    if (!current.isCurrent()) {
+      return Optional.of(
+          "the encryption keys in use: the server has not loaded the changes to their file");
+    }
+    Optional<KeyRange> rest = current.isOff() ? Optional.empty() : Optional.of(OBJECTS);
+    while (rest.isPresent()) {
+      Page page = store.list(rest.get(), new ListOptions(ReadOptions.latest(), PAGE, false));
+      for (Entry entry : page.entries()) {
+        Optional<String> reason =
+            current.hasRule(entry.key())
+                ? UnreadableValue.reasonOf(current.decrypt(entry).value())
+                : Optional.empty();
+        if (reason.isPresent()) {
+          return Optional.of("the key of " + entry.key().utf8() + ": " + reason.get());
+        }
+      }
+      rest = page.next().map(rest.get()::from);
+    }
+    return Optional.empty();
   }
 
   /// Returns whether one object is not encrypted as the current configuration says. Reads the store

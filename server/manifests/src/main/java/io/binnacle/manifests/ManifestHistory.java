@@ -17,8 +17,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Records in the store which manifests the cluster has loaded, so that a restart, or another
 /// server with the same files, does not undo later changes. Each object has a key
@@ -51,25 +52,41 @@ final class ManifestHistory {
 
   /// Whether the object was loaded as it is written now.
   boolean isLoaded(ManifestObject object) {
-    return Objects.equals(stored(object), entries.get(key(object)));
+    return lines(object).contains(stored(object));
   }
 
-  /// Replaces the plain hash that a server without the key has stored for a Secret.
-  void protect(ManifestObject object) throws StorageException, InterruptedException {
-    if (isKeyed(object) && content(object).equals(entries.get(key(object)))) {
-      add(object);
+  /// Gives the record of a Secret a line for this server's key, in place of the plain hash.
+  ///
+  /// If it has only the hashes of other keys, nothing tells whether the manifest has changed. It
+  /// then counts as loaded, since applying it could overwrite a password that was rotated since.
+  void recordForOwnKey(ManifestObject object) throws StorageException, InterruptedException {
+    List<String> lines = lines(object);
+    String own = stored(object);
+    if (lines.isEmpty() || lines.stream().anyMatch(line -> keyIdOf(line).equals(keyIdOf(own)))) {
+      return;
+    }
+    List<String> keyed = lines.stream().filter(line -> !keyIdOf(line).isEmpty()).toList();
+    boolean hasPlainHash = keyed.size() < lines.size();
+    if (!hasPlainHash || lines.contains(content(object).utf8())) {
+      put(object, Stream.concat(keyed.stream(), Stream.of(own)).collect(Collectors.joining("\n")));
     }
   }
 
-  private boolean isKeyed(ManifestObject object) {
-    return secretKey.isPresent() && object.is("Secret") && !object.isExported();
+  private List<String> lines(ManifestObject object) {
+    return entries.getOrDefault(key(object), Bytes.empty()).utf8().lines().toList();
   }
 
-  private Bytes stored(ManifestObject object) {
-    Bytes content = content(object);
-    return isKeyed(object)
-        ? Bytes.utf8(secretKey.orElseThrow().keyedHash(content.utf8()))
-        : content;
+  /// Empty for a plain hash.
+  private static String keyIdOf(String line) {
+    return line.substring(0, line.indexOf(':') + 1);
+  }
+
+  private String stored(ManifestObject object) {
+    String content = content(object).utf8();
+    return secretKey
+        .filter(_ -> object.is("Secret") && !object.isExported())
+        .map(key -> key.id() + ":" + key.keyedHash(content))
+        .orElse(content);
   }
 
   /// Whether the object was never loaded, not even with other content.
@@ -78,8 +95,13 @@ final class ManifestHistory {
   }
 
   void add(ManifestObject object) throws StorageException, InterruptedException {
+    put(object, stored(object));
+  }
+
+  private void put(ManifestObject object, String lines)
+      throws StorageException, InterruptedException {
     Bytes key = key(object);
-    Bytes content = stored(object);
+    Bytes content = Bytes.utf8(lines);
     entries.put(key, content);
     unsaved.add(new Change.Put(key, content, 0));
     if (unsaved.size() == ENTRIES_PER_COMMIT) {

@@ -105,13 +105,13 @@ public final class ManifestLoader {
 
   private static void load(List<ManifestObject> objects, Target target)
       throws SpiException, InterruptedException {
-    Optional<BackupKeySource> source = target.backupKey();
+    Optional<BackupKeySource> source = target.backupKey().filter(BackupKeySource::exists);
     ManifestHistory history =
         ManifestHistory.read(
             target.storage().store(),
             source.isPresent() ? Optional.of(source.get().read()) : Optional.empty());
     for (ManifestObject object : objects) {
-      history.protect(object);
+      history.recordForOwnKey(object);
     }
     ManifestLoader loader = new ManifestLoader(objects, target, history);
     loader.requireNewClusterForExports(target.storage());

@@ -330,7 +330,7 @@ class StartupManifestsTest {
       plain.save();
 
       ManifestHistory keyed = ManifestHistory.read(backend.store(), key);
-      keyed.protect(secret);
+      keyed.recordForOwnKey(secret);
       keyed.save();
 
       assertThat(ManifestHistory.read(backend.store(), key).isLoaded(secret)).isTrue();
@@ -342,7 +342,24 @@ class StartupManifestsTest {
                   .orElseThrow()
                   .value()
                   .utf8())
-          .isEqualTo("85e2388dabeb73b5777ae584ba7377eeacbab12ab560be19dc88c66854c83a68");
+          .isEqualTo(
+              "2c984dd84cd3765d:85e2388dabeb73b5777ae584ba7377eeacbab12ab560be19dc88c66854c83a68");
+
+      byte[] other = new byte[32];
+      other[0] = 1;
+      ManifestHistory rotated =
+          ManifestHistory.read(backend.store(), Optional.of(BackupKey.parse("key", other)));
+      rotated.recordForOwnKey(secret);
+      rotated.save();
+      assertThat(rotated.isLoaded(secret)).isTrue();
+
+      ManifestObject changed =
+          read("{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: default}, type: x}")
+              .objects()
+              .getFirst();
+      ManifestHistory first = ManifestHistory.read(backend.store(), key);
+      first.recordForOwnKey(changed);
+      assertThat(first.isLoaded(changed)).isFalse();
     }
   }
 }

@@ -17,6 +17,11 @@ public sealed interface BackupKeySource {
 
   BackupKey read() throws BackupException;
 
+  /// False if the server could not create the key.
+  default boolean exists() {
+    return this instanceof Configured || Files.exists(file());
+  }
+
   /// The key of `--backup-key-file`, which is read once because it may be a pipe.
   record Configured(Path file, BackupKey key) implements BackupKeySource {
     @Override

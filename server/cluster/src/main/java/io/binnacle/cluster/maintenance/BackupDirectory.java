@@ -11,7 +11,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,10 +52,23 @@ public final class BackupDirectory {
 
   /// Returns the newest scheduled backup of any cluster in a directory, which need not exist.
   public static Optional<Path> newestIn(Path directory) throws IOException {
-    return DurableDirectory.list(directory).stream()
-        .filter(file -> isBackupName(String.valueOf(file.getFileName())))
-        .filter(file -> !file.toString().endsWith(BackupFile.UNFINISHED_SUFFIX))
-        .max(Comparator.naturalOrder());
+    List<Path> all = allIn(directory, Instant.MAX);
+    return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
+  }
+
+  /// Returns the finished scheduled backups of any cluster, the oldest first. Those with a time in
+  /// the future, from a clock that was ahead, count as the oldest.
+  static List<Path> allIn(Path directory, Instant now) throws IOException {
+    List<Path> future = new ArrayList<>();
+    List<Path> past = new ArrayList<>();
+    for (Path file : DurableDirectory.list(directory)) {
+      Matcher name = NAME.matcher(file.getFileName().toString());
+      if (name.matches() && name.group(2) == null && Files.isRegularFile(file)) {
+        parseTime(name.group(1)).ifPresent(time -> (time.isAfter(now) ? future : past).add(file));
+      }
+    }
+    future.addAll(past);
+    return future;
   }
 
   /// Returns the ID for the header of a new backup.

@@ -23,10 +23,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,30 +43,39 @@ public final class ScheduledBackups {
   private final StorageBackend storage;
   private final StoreBackup backup;
   private final BackupDirectory directory;
-  private final Supplier<OptionalLong> freeBytes;
+  private final BackupBudget budget;
+  private final EncryptionKeys keys;
   private final Clock clock;
   private final Meters.Counter successes;
   private final Meters.Counter failures;
   private final BackupHookRuns hook;
   private final AtomicLong newestSeconds = new AtomicLong();
   private volatile Optional<String> lastFailure = Optional.empty();
-  private volatile List<String> skippedFiles = List.of();
+  private volatile List<String> missing = List.of();
 
-  /// @param freeBytes measures the free space of the store's disk; empty if the backups are on
-  ///   another one
+  /// Checks the encryption keys that a backup would get.
+  @FunctionalInterface
+  public interface EncryptionKeys {
+    /// Returns a key that objects may need, and that the server's files lack; empty if there is
+    /// none.
+    Optional<String> missingKey() throws StorageException;
+  }
+
   public ScheduledBackups(
       BackupSchedule schedule,
       StorageBackend storage,
       StoreBackup backup,
       BackupIdentity identity,
-      Supplier<OptionalLong> freeBytes,
+      BackupBudget budget,
+      EncryptionKeys keys,
       Clock clock,
       Meters meters) {
     this.schedule = schedule;
     this.storage = storage;
     this.backup = backup;
     this.directory = new BackupDirectory(schedule, storage, identity);
-    this.freeBytes = freeBytes;
+    this.budget = budget;
+    this.keys = keys;
     this.clock = clock;
     this.successes = meters.counter("runs", "result", "success");
     this.failures = meters.counter("runs", "result", "failure");
@@ -92,9 +99,9 @@ public final class ScheduledBackups {
     return hook.lastFailure();
   }
 
-  /// Returns the files that the last backup could not include, each as `PATH: REASON`.
-  public List<String> skippedFiles() {
-    return skippedFiles;
+  /// Returns the files and keys that the last backup lacks, each with the reason.
+  public List<String> missing() {
+    return missing;
   }
 
   /// Runs until interrupted.
@@ -123,6 +130,7 @@ public final class ScheduledBackups {
   ///
   /// @return how long to wait before the next call
   Duration backUpIfNeeded() {
+    budget.giveWay();
     if (!isThisServersTurn()) {
       lastFailure = Optional.empty();
       return capAtInterval(LEADER_CHECK_INTERVAL);
@@ -132,17 +140,20 @@ public final class ScheduledBackups {
       Instant now = clock.instant();
       Optional<Instant> newest = newestBackupTime(now);
       newest.ifPresent(time -> newestSeconds.set(time.getEpochSecond()));
-      if (schedule.isInDataDirectory()) {
-        giveWayToStore(now);
-      }
       if (newest.isPresent() && now.isBefore(newest.get().plus(schedule.interval()))) {
         lastFailure = Optional.empty();
         return Duration.between(now, newest.get().plus(schedule.interval()));
       }
-      makeRoom(now);
-      makeBackup(now);
-      List<Path> backups = finishedBackups(now);
-      remove(backups.subList(0, Math.max(0, backups.size() - schedule.keep())), "--backup-keep");
+      // Unfinished backups would take space from this one.
+      var _ = finishedBackups(now);
+      budget.makeRoom(storage.maintenance().status().bytesInUse());
+      Optional<String> missingKey =
+          schedule.keysFrom().isPresent() ? keys.missingKey() : Optional.empty();
+      makeBackup(now, missingKey);
+      // The older ones may be the last that have the key.
+      if (missingKey.isEmpty()) {
+        removeOld(now);
+      }
       lastFailure = Optional.empty();
       return schedule.interval();
     } catch (IOException | SpiException e) {
@@ -171,14 +182,15 @@ public final class ScheduledBackups {
     return wait.compareTo(schedule.interval()) < 0 ? wait : schedule.interval();
   }
 
-  private void makeBackup(Instant now) throws IOException, SpiException {
+  private void makeBackup(Instant now, Optional<String> missingKey)
+      throws IOException, SpiException {
     // A follower first catches up.
     var _ = storage.store().revision(Consistency.LINEARIZABLE);
     Optional<BackupKey> key =
         schedule.key().isPresent() ? Optional.of(schedule.key().get().read()) : Optional.empty();
     Path file = directory.newFile(now);
     Optional<String> cluster = Optional.of(directory.cluster());
-    Optional<RecoveryFiles> files = recoveryFiles();
+    Optional<RecoveryFiles> files = recoveryFiles(missingKey);
     long[] revision = new long[1];
     try {
       BackupFile.write(
@@ -207,14 +219,14 @@ public final class ScheduledBackups {
     hook.request(file);
   }
 
-  private Optional<RecoveryFiles> recoveryFiles() throws IOException {
+  private Optional<RecoveryFiles> recoveryFiles(Optional<String> missingKey) throws IOException {
     if (schedule.keysFrom().isEmpty()) {
       return Optional.empty();
     }
     RecoveryFileCollector.Result result = RecoveryFileCollector.collect(schedule.keysFrom().get());
-    skippedFiles = result.skipped();
-    for (String file : skippedFiles) {
-      LOG.atWarn().addKeyValue("file", file).log("cannot include a file in the backup");
+    missing = Stream.concat(result.skipped().stream(), missingKey.stream()).toList();
+    for (String item : missing) {
+      LOG.atWarn().addKeyValue("missing", item).log("the backup cannot rebuild the whole cluster");
     }
     return Optional.of(result.files());
   }
@@ -227,37 +239,6 @@ public final class ScheduledBackups {
         .map(OwnBackup::time)
         .filter(time -> !time.isAfter(now))
         .max(Comparator.naturalOrder());
-  }
-
-  /// Removes the backups that exceed the [BackupBudget] since the store or other files have grown.
-  private void giveWayToStore(Instant now) throws IOException {
-    List<Path> backups = finishedBackups(now);
-    OptionalLong free = freeBytes.get();
-    if (free.isPresent() && !backups.isEmpty()) {
-      OptionalInt surplus = BackupBudget.surplus(sizes(backups), 0, free.getAsLong());
-      remove(backups.subList(0, surplus.orElse(backups.size() - 1)), "disk space");
-    }
-  }
-
-  /// @throws IOException if a new backup would exceed the [BackupBudget]
-  private void makeRoom(Instant now) throws IOException, StorageException {
-    List<Path> finished = finishedBackups(now);
-    OptionalLong free = freeBytes.get();
-    if (free.isEmpty()) {
-      return;
-    }
-    // In a directory that the administrator has chosen, only --backup-keep removes backups.
-    List<Path> removable = schedule.isInDataDirectory() ? finished : List.of();
-    long size = storage.maintenance().status().bytesInUse();
-    int surplus =
-        BackupBudget.surplus(sizes(removable), size, free.getAsLong())
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        ("a backup of about %d MiB would leave too little of the free %d MiB for"
-                                + " the store; free disk space, or set --backup-dir to another disk")
-                            .formatted(Math.ceilDiv(size, 1 << 20), free.getAsLong() >> 20)));
-    remove(removable.subList(0, surplus), "disk space");
   }
 
   /// Returns the backups, the oldest first, and removes unfinished ones that a crash left.
@@ -276,21 +257,11 @@ public final class ScheduledBackups {
     return finished;
   }
 
-  private static List<Long> sizes(List<Path> files) throws IOException {
-    List<Long> sizes = new ArrayList<>();
-    for (Path file : files) {
-      sizes.add(Files.size(file));
-    }
-    return sizes;
-  }
-
-  private static void remove(List<Path> backups, String limit) throws IOException {
-    for (Path old : backups) {
+  private void removeOld(Instant now) throws IOException {
+    List<Path> backups = finishedBackups(now);
+    for (Path old : backups.subList(0, Math.max(0, backups.size() - schedule.keep()))) {
       Files.delete(old);
-      LOG.atInfo()
-          .addKeyValue("file", old)
-          .addKeyValue("limit", limit)
-          .log("removed an old backup");
+      LOG.atInfo().addKeyValue("file", old).log("removed an old backup");
     }
   }
 }

@@ -3,7 +3,7 @@ package io.binnacle.cluster.release;
 /// What leaves data in the store that an earlier release cannot use. Whoever adds such a thing adds
 /// a constant, and passes [ClusterFeatures] before the first write.
 public enum Feature {
-  /// Encrypted objects, which the first release cannot decode.
+  /// Encrypted objects. No server waits for it, but stores have its record.
   ENCRYPTION("encryption"),
   /// The keys of etcd's clients, which the first release counts towards the quota of objects.
   ETCD_ENDPOINT("etcd-endpoint"),

@@ -6,6 +6,7 @@ import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupKeySource;
+import io.binnacle.cluster.backup.RecoveryFileSource;
 import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.storage.StorageException;
@@ -43,6 +44,8 @@ class ScheduledBackupsTest {
 
   /// The free space of the disk without backups.
   private long spaceBytes = Long.MAX_VALUE;
+
+  private Optional<String> missingKey = Optional.empty();
 
   @AfterEach
   void close() {
@@ -108,7 +111,8 @@ class ScheduledBackupsTest {
         storage,
         new StoreBackup(storage, new ServerIdentity("n", "v", "fake"), clock, new Random(1)),
         new BackupIdentity(data),
-        this::freeBytes,
+        new BackupBudget(schedule, this::freeBytes, clock),
+        () -> missingKey,
         clock,
         metrics.meters("backup"));
   }
@@ -325,6 +329,52 @@ class ScheduledBackupsTest {
     backups.backUpIfNeeded();
     assertThat(files()).containsExactly(newest);
     assertThat(backups.lastBackupFailure().orElseThrow()).contains("too little", "--backup-dir");
+  }
+
+  @Test
+  void backupsFromBeforeARecoveryGiveWayEvenWhileTheStoreIsDown() throws Exception {
+    storeHas(10_000);
+    ScheduledBackups backups = inDataDirectory();
+    for (int i = 0; i < 3; i++) {
+      clock.pass(INTERVAL);
+      backups.backUpIfNeeded();
+    }
+    String newest = files().getLast();
+    new BackupIdentity(folder).forgetIds();
+    storage.failure = Optional.of(new StorageException(StorageException.Code.NO_SPACE, "full"));
+    spaceBytes = 35_000;
+
+    backups.backUpIfNeeded();
+
+    assertThat(files()).containsExactly(newest);
+  }
+
+  @Test
+  void aBackupThatLacksAKeyReplacesNoOther() throws Exception {
+    BackupKey key = BackupKey.parse("key", new byte[32]);
+    ScheduledBackups backups =
+        backups(
+            folder,
+            new BackupSchedule(
+                folder.resolve("b"),
+                /* isInDataDirectory= */ false,
+                INTERVAL,
+                1,
+                Optional.of(new BackupKeySource.Configured(folder, key)),
+                Optional.of(new RecoveryFileSource(folder, _ -> true, _ -> List.of())),
+                Optional.empty()));
+    backups.backUpIfNeeded();
+
+    missingKey = Optional.of("the key of a Secret");
+    clock.pass(INTERVAL);
+    backups.backUpIfNeeded();
+    assertThat(files()).hasSize(2);
+    assertThat(backups.missing()).contains("the key of a Secret");
+
+    missingKey = Optional.empty();
+    clock.pass(INTERVAL);
+    backups.backUpIfNeeded();
+    assertThat(files()).hasSize(1);
   }
 
   @Test

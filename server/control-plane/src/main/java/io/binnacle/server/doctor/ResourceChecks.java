@@ -133,13 +133,13 @@ public final class ResourceChecks {
                       + " elsewhere")
               .about("location"));
     }
-    for (String file : running.map(ScheduledBackups::skippedFiles).orElse(List.of())) {
+    for (String item : running.map(ScheduledBackups::missing).orElse(List.of())) {
       findings.add(
           Check.BACKUP
               .warning(
-                  "the last scheduled backup lacks " + file,
-                  "make it a regular file that the server can read, or remove it")
-              .about(file));
+                  "the last scheduled backup lacks " + item,
+                  "fix the file, or restore the key; the next backup then includes it")
+              .about(item));
     }
     running
         .flatMap(ScheduledBackups::lastBackupFailure)

@@ -11,11 +11,13 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.threads.TimerCoalescing;
 import io.binnacle.tls.CaHash;
@@ -42,6 +44,7 @@ public final class SharedStoreCa {
   private final StorageBackend storage;
   private final Path file;
   private final AcceptedNewKeys newKeys;
+  private final boolean hasUsedStore;
 
   /// The CAs of a server. Stored as lines: the name, then the hashes.
   private record CaHashes(String server, List<String> hashes) {
@@ -59,7 +62,8 @@ public final class SharedStoreCa {
     }
   }
 
-  private SharedStoreCa(StorageBackend storage, Path dataDirectory) {
+  private SharedStoreCa(StorageBackend storage, Path dataDirectory, boolean hasUsedStore) {
+    this.hasUsedStore = hasUsedStore;
     this.storage = storage;
     this.file = dataDirectory.resolve("pki").resolve("ca.crt");
     this.newKeys = new AcceptedNewKeys(dataDirectory);
@@ -68,11 +72,13 @@ public final class SharedStoreCa {
   /// Checks this server's CA, and publishes it from then on whenever this server leads. Does
   /// nothing unless the started store is shared. Waits for a leader.
   ///
+  /// @param hasUsedStore whether the data directory belonged to the store before this start
   /// @throws StartException when the store is used with another CA
-  public static void enforce(StorageBackend storage, Path dataDirectory, BackgroundTasks background)
+  public static void enforce(
+      StorageBackend storage, Path dataDirectory, boolean hasUsedStore, BackgroundTasks background)
       throws SpiException, InterruptedException {
     if (isShared(storage)) {
-      SharedStoreCa check = new SharedStoreCa(storage, dataDirectory);
+      SharedStoreCa check = new SharedStoreCa(storage, dataDirectory, hasUsedStore);
       while (!check.tryCheck()) {
         Thread.sleep(POLL_INTERVAL);
       }
@@ -100,7 +106,7 @@ public final class SharedStoreCa {
     Leadership leadership = storage.leadership().orElseThrow();
     CaHashes own = own(leadership);
     try {
-      if (published().filter(own::hasNoneOf).isPresent() && !newKeys.contains(SharedKey.CA)) {
+      if (isOfAnotherCluster(own) && !newKeys.contains(SharedKey.CA)) {
         throw new StartException(
             ErrorKind.CALLER,
             file
@@ -140,6 +146,19 @@ public final class SharedStoreCa {
       }
       return false;
     }
+  }
+
+  /// A restore, an import or a migration fills a store before any server records its CA.
+  private boolean isOfAnotherCluster(CaHashes own) throws StorageException {
+    // The data first: another server records its CA before it writes any.
+    boolean hasForeignData = !hasUsedStore && hasData();
+    return published().map(own::hasNoneOf).orElse(hasForeignData);
+  }
+
+  private boolean hasData() throws StorageException {
+    Store store = storage.store();
+    long internal = store.count(KeyRange.prefix(Bytes.utf8("/binnacle/")), ReadOptions.latest());
+    return store.count(KeyRange.all(), ReadOptions.latest()) > internal;
   }
 
   private void publishWhileLeader() throws InterruptedException {

@@ -50,6 +50,7 @@ public final class StoredKeyRecords {
   private Optional<List<String>> recordedResources = Optional.empty();
   private List<String> recordedTokenKeys = List.of();
   private Optional<Seal> recordedSeal = Optional.empty();
+  private boolean isFailing;
 
   /// @param backupKey the key's ID
   private record Seal(String backupKey, KeyFiles files) {}
@@ -143,8 +144,12 @@ public final class StoredKeyRecords {
       if (backupKey.isPresent() && SharedStoreCa.isShared(storage)) {
         sealKeys(backupKey.get().read());
       }
+      isFailing = false;
     } catch (SpiException | IOException e) {
-      LOG.atDebug().setCause(e).log("cannot record the cluster's keys in the store; retrying");
+      (isFailing ? LOG.atDebug() : LOG.atWarn())
+          .addKeyValue("cause", e.getMessage())
+          .log("cannot record the cluster's keys in the store; retrying");
+      isFailing = true;
     }
   }
 

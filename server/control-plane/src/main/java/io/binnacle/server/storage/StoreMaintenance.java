@@ -2,6 +2,7 @@ package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.storage.WrappedBackend;
 import io.binnacle.cluster.keys.EncryptedResources;
+import io.binnacle.cluster.maintenance.BackupBudget;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.cluster.maintenance.EncryptionKeyConsistencyCheck;
@@ -38,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -161,7 +163,8 @@ public final class StoreMaintenance {
         storage,
         backup,
         origin,
-        () -> freeBytesIfOnStoreDisk(schedule.directory()),
+        backupBudget(server, schedule, runtime.clock()),
+        new Reencryption(storage.store(), encryption)::missingKey,
         runtime.clock(),
         runtime.metrics().meters("backup"));
   }
@@ -172,7 +175,13 @@ public final class StoreMaintenance {
         || storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
   }
 
-  private OptionalLong freeBytesIfOnStoreDisk(Path backups) {
+  public static BackupBudget backupBudget(
+      ServerOptions server, BackupSchedule schedule, Clock clock) {
+    return new BackupBudget(
+        schedule, () -> freeBytesIfOnStoreDisk(server, schedule.directory()), clock);
+  }
+
+  private static OptionalLong freeBytesIfOnStoreDisk(ServerOptions server, Path backups) {
     Path store = OfflineStore.directory(server.dataDirectory());
     try {
       // Even if the store has a disk of its own, the data directory has the keys.

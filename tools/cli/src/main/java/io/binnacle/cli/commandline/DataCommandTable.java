@@ -62,7 +62,8 @@ final class DataCommandTable {
                 Parameter.positional(BackupCommand.FILE, "Backup file to restore."),
                 RevisionBump.PARAMETER,
                 BackupKeyFlag.PARAMETER,
-                IncludeKeysFlag.OF_RESTORE)
+                IncludeKeysFlag.OF_RESTORE,
+                AllowIncompleteFlag.PARAMETER)
             .withExample(
                 "Restore a backup",
                 "binnacle restore cluster.backup --data-dir restored --key-file backup.key")

@@ -71,11 +71,11 @@ public final class SnapshotCommands {
     ClusterDefinition definition = request.definitionForStart(cluster);
     VerifiedBackup backup = VerifiedBackup.read(existingFile(cluster, name), Optional.empty());
     Configuration configuration = definition.configuration(cluster);
+    long bump = RevisionBump.byClock(clock).amountFor(backup.revision());
     boolean wasRunning;
     try (PluginRegistry plugins = PluginFolder.load(configuration, request.environment())) {
       wasRunning = new BackgroundServer(cluster).stop();
       try (StoppedStore store = StoppedStore.open(configuration, plugins)) {
-        long bump = RevisionBump.byClock(clock).amountFor(backup.revision());
         store.overwrite(staging -> backup.restore(staging, store.store(), plugins, bump));
       } catch (SpiException e) {
         throw new StartException(e.kind(), e.getMessage() + "; " + cluster + " is stopped", e);

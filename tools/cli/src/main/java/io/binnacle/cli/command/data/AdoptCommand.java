@@ -46,7 +46,7 @@ public final class AdoptCommand {
           Parameter.flag(
               BackupKeyFlag.FLAG,
               "FILE",
-              "The cluster's backup key. Recovers all keys from an external store into an empty"
+              "The cluster's backup key. Recovers pki from an external store into an empty"
                   + " data directory."),
           Parameter.toggle(
               NEW_KEYS,
@@ -77,10 +77,10 @@ public final class AdoptCommand {
     }
     String ca = KeyFiles.read(data.resolve(RecoveryFiles.PKI)).fingerprints("ca.crt").getFirst();
     call.print(
-        "%s: %s (CA %s); start the server without --init"
+        "%s: %s (CA %s); start the server with its previous settings and their files, but without --init"
             .formatted(
                 data,
-                key.isPresent() ? "recovered the cluster's keys" : "the cluster gets these keys",
+                key.isPresent() ? "recovered the pki directory" : "the cluster gets these keys",
                 ca));
     return ExitStatus.CLEAN;
   }

@@ -177,11 +177,13 @@ public final class BackupCommand {
       throws IOException {
     BackupCopy copy = new BackupCopy(server, input, to, key, files);
     if (files.isPresent()) {
-      List<String> problems =
-          new BackupKeysCheck(files, Optional.empty(), call.configuration()).run(copy).problems();
+      BackupKeysCheck.Result keys =
+          new BackupKeysCheck(files, Optional.empty(), call.configuration()).run(copy);
       copy.copyRest();
+      keys.unchecked().forEach(call::warn);
       try {
-        AllowIncompleteFlag.enforce(call, "the backup", problems, "restore the server's keys");
+        AllowIncompleteFlag.enforce(
+            call, "the backup", keys.problems(), "restore the server's keys");
       } catch (SpiException e) {
         throw new IOException(e.getMessage(), e);
       }

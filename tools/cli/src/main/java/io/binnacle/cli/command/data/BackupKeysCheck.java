@@ -98,7 +98,7 @@ final class BackupKeysCheck {
 
   private void reportKey(SnapshotNeeds.Key key, long count) {
     String objects = count + (count == 1 ? " encrypted object" : " encrypted objects");
-    if (key.isInKms() && (keyProvider().isPresent() || providerConfigPath().isPresent())) {
+    if (key.isInKms() && (keyProvider().isPresent() || hasProviderConfig())) {
       unchecked.add("cannot check " + key.description() + ", which " + objects + " need");
     } else {
       problems.add("missing: " + key.description() + "; the server needs it to read " + objects);
@@ -116,22 +116,25 @@ final class BackupKeysCheck {
     }
   }
 
-  private Optional<String> providerConfigPath() {
+  private boolean hasProviderConfig() {
     Setting<Path> setting = Setting.ENCRYPTION.providerConfig;
-    return configuration
-        .path(setting)
-        .map(Path::toString)
-        .or(() -> recorded.map(found -> found.settings().get(setting.key())))
-        .filter(text -> !text.isEmpty());
+    return configuration.isSet(setting)
+        || recorded
+            .filter(found -> !found.settings().getOrDefault(setting.key(), "").isEmpty())
+            .isPresent();
   }
 
   private Optional<Bytes> providerConfig() throws SpiException {
     Setting<Path> setting = Setting.ENCRYPTION.providerConfig;
     Optional<Path> specified = configuration.path(setting);
-    return specified.isPresent()
+    Optional<Bytes> saved =
+        recorded
+            .map(found -> found.settings().get(setting.key()))
+            .flatMap(path -> RestoredFiles.contentOf(files.orElseThrow(), setting, path));
+    // The configuration file of this machine must not hide what the backup lacks.
+    return specified.isPresent() && (saved.isEmpty() || configuration.isFlag(setting))
         ? Optional.of(Bytes.wrap(ObjectFile.readBytes(specified.get())))
-        : providerConfigPath()
-            .flatMap(path -> files.flatMap(saved -> RestoredFiles.contentOf(saved, setting, path)));
+        : saved;
   }
 
   private Optional<String> keyProvider() {

@@ -9,6 +9,7 @@ import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.SettingsRecorder;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.File;
+import java.util.List;
 import java.util.Optional;
 
 /// Reports what the settings in a backup refer to, and the backup does not have. A server that
@@ -36,6 +37,21 @@ final class BackupSettingsCheck {
     check.checkFiles(files.orElseThrow(), settings.get());
     check.checkSections(settings.get());
     check.checkPlugins(settings.get());
+  }
+
+  /// Returns what the server should have included with its keys.
+  static List<String> skippedFiles(RecoveryFiles backup) {
+    if (backup.settings().isEmpty()) {
+      return List.of("missing: the server's settings");
+    }
+    // A setting may name a directory.
+    return backup.settings().get().files().entrySet().stream()
+        .filter(
+            file ->
+                backup.files().keySet().stream()
+                    .noneMatch(name -> (name + "/").startsWith(file.getKey() + "/")))
+        .map(file -> "missing: " + file.getValue())
+        .toList();
   }
 
   private void checkFiles(RecoveryFiles files, RecordedSettings settings) {

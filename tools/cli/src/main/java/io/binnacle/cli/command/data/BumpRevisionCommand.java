@@ -8,6 +8,9 @@ import io.binnacle.spi.SpiException;
 
 /// Raises the revision of a database that has gone back in time.
 public final class BumpRevisionCommand {
+  /// More than the writes that a database can have lost. Failing would leave only the first step.
+  private static final long WITHOUT_CLOCK = 1_000_000_000;
+
   private BumpRevisionCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
@@ -17,8 +20,8 @@ public final class BumpRevisionCommand {
       // Only the first step tells the highest revision that the store knows of.
       long revision = store.bumpRevision(bump.specified().orElse(RevisionBump.MIN_AFTER_LOSS));
       long behindClock = bump.clockRevision() - revision;
-      if (bump.specified().isEmpty() && behindClock > 0) {
-        revision = store.bumpRevision(behindClock);
+      if (bump.specified().isEmpty()) {
+        revision = store.bumpRevision(behindClock > 0 ? behindClock : WITHOUT_CLOCK);
       }
       call.out()
           .printf(

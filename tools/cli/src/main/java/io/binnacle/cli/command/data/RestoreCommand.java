@@ -46,6 +46,7 @@ public final class RestoreCommand {
     try (PluginRegistry plugins = call.loadPlugins()) {
       // Checked before anything is written, and again once the directory is locked.
       requireNoStore(configuration, path);
+      checkKeys(backup, path, call);
       try (DataDirectory directory =
           DataDirectory.open(path, configuration.sourceOf(Setting.DATA_DIR))) {
         requireNoStore(configuration, path);
@@ -69,7 +70,7 @@ public final class RestoreCommand {
               + store.name());
       backup.recoveryFiles().ifPresent(files -> printFiles(files, path, call));
       warnings.forEach(call::warn);
-      printMissingKeys(backup, path, call);
+      printMissingPki(path, call);
       BackupSettingsCheck.report(backup.recoveryFiles(), call, plugins);
     }
     return ExitStatus.CLEAN;
@@ -95,15 +96,29 @@ public final class RestoreCommand {
         .stage(staging, overrides, configuration.allSections(), backup.key().orElseThrow());
   }
 
-  /// The keys may be copied after the restore, so their absence is no error yet. A server never
-  /// replaces them by itself.
-  private static void printMissingKeys(VerifiedBackup backup, Path data, CommandCall call)
+  /// Fails if the restored cluster would lack keys. If there are none yet, they may be copied after
+  /// the restore: a server never replaces them by itself.
+  private static void checkKeys(VerifiedBackup backup, Path data, CommandCall call)
       throws SpiException {
     Path pki = data.resolve(RecoveryFiles.PKI);
     BackupKeysCheck.Result keys =
         BackupKeysCheck.of(backup, Optional.of(pki), call.configuration());
-    keys.problems().forEach(call::warn);
+    if (backup.recoveryFiles().isPresent() || Files.exists(pki)) {
+      AllowIncompleteFlag.enforce(
+          call,
+          backup.file().toString(),
+          keys.problems(),
+          Files.exists(pki)
+              ? "the files in " + pki + " take precedence, so restore into an empty directory"
+              : "use another backup");
+    } else {
+      keys.problems().forEach(call::warn);
+    }
     keys.unchecked().forEach(call::warn);
+  }
+
+  private static void printMissingPki(Path data, CommandCall call) {
+    Path pki = data.resolve(RecoveryFiles.PKI);
     if (!Files.exists(pki)) {
       call.print(
           ("%s: no server starts until you copy the cluster's pki directory to %s; if it is lost,"

@@ -21,6 +21,7 @@ import io.binnacle.spi.storage.StorageStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,13 +51,15 @@ public final class VerifyCommand {
       VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(call.arguments()));
       String summary = verifyBackup(backup, call.configuration(), plugins);
       BackupKeysCheck.Result keys = BackupKeysCheck.of(backup, pki, call.configuration());
+      List<String> problems = new ArrayList<>(keys.problems());
+      backup.recoveryFiles().map(BackupSettingsCheck::skippedFiles).ifPresent(problems::addAll);
       AllowIncompleteFlag.enforce(
           call,
           subject + ": the objects are intact, but the backup",
-          keys.problems(),
+          problems,
           "use another backup, or specify your copies of the keys with --pki and"
               + " --encryption-provider-config");
-      call.print(subject + (keys.problems().isEmpty() ? ": good: " : ": incomplete: ") + summary);
+      call.print(subject + (problems.isEmpty() ? ": good: " : ": incomplete: ") + summary);
       keys.unchecked().forEach(call::warn);
       BackupSettingsCheck.report(backup.recoveryFiles(), call, plugins);
       return keys.unchecked().isEmpty() || call.arguments().isTrue(AllowIncompleteFlag.FLAG)

@@ -212,7 +212,7 @@ class BackupWithKeysTest {
     Path pki = Files.createDirectories(folder.resolve("used/pki"));
     String data = "--data-dir=" + path("used");
     Files.copy(folder.resolve("data/pki/front-proxy-ca.crt"), pki.resolve("ca.crt"));
-    assertThat(withKey("restore", path("full"), data).err())
+    assertThat(withKey("restore", path("full"), data, "--allow-incomplete").err())
         .contains("is not the CA in the backup");
     assertThat(folder.resolve("used/store")).doesNotExist();
     assertThat(withKey("verify", path("bare"), "--pki=" + pki).err())
@@ -221,6 +221,8 @@ class BackupWithKeysTest {
     Files.write(pki.resolve("ca.crt"), Files.readAllBytes(folder.resolve("data/pki/ca.crt")));
     Files.writeString(pki.resolve("sa.key"), "newer");
     assertThat(withKey("restore", path("full"), data).err())
+        .contains("cannot rebuild the cluster", "pki/sa.key", "take precedence");
+    assertThat(withKey("restore", path("full"), data, "--allow-incomplete").err())
         .contains("kept existing files that differ from the backup: pki/sa.key");
     assertThat(pki.resolve("sa.key")).hasContent("newer");
     assertThat(pki.resolve("ca.key")).exists();

@@ -94,7 +94,7 @@ class UnusableKeysBackupTest {
     assertThat(verify.status()).isEqualTo(ExitStatus.FAILURE);
     assertThat(withKey("verify", "bad", "--pki=" + data.resolve("pki")).status()).isZero();
     assertThat(withKey("restore", "bad", "--data-dir=" + folder.resolve("new")).err())
-        .contains("warning: pki/ca.key: contains no private key");
+        .contains("cannot rebuild the cluster: pki/ca.key: contains no private key");
   }
 
   private void rewriteWithEmptyCaKey() throws Exception {
