@@ -59,7 +59,7 @@ final class ClusterCommandTable {
             command(
                     "reencrypt",
                     "Re-encrypt all stored objects with the current key. Also removes their"
-                        + " earlier values from the files of all servers.",
+                        + " earlier values from the stores of all servers.",
                     CommandSettings.CLIENT,
                     printingTarget(ReencryptCommand::run))
                 .withExample("Re-encrypt after a key rotation", "binnacle secrets reencrypt")));

@@ -34,7 +34,7 @@ public final class ReencryptCommand {
       }
       call.print("re-encrypted: " + rewritten + " objects");
       awaitPurge(client, purge.get());
-      call.print("removed their earlier values from the files of all servers");
+      call.print("removed their earlier values from the stores of all servers");
       return ExitStatus.CLEAN;
     }
   }
