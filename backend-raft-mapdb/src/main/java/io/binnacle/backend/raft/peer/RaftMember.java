@@ -211,7 +211,7 @@ public final class RaftMember {
             () -> failure.lostLog().isEmpty(),
             settings.slowdown());
     barrier = new ReadBarrier(readIndex, applied);
-    leases = new LeaseManager(machine::store, status, readIndex, leaderCalls, batcher);
+    leases = new LeaseManager(machine::store, status, readIndex, applied, leaderCalls, batcher);
     corruption =
         new CorruptionChecker(
             settings.hashInterval(), machine::store, barrier, status, connections, members::name);

@@ -24,14 +24,18 @@ import io.binnacle.backend.raft.peer.ratis.NoQuorumException;
 import io.binnacle.backend.raft.peer.ratis.RatisTransportType;
 import io.binnacle.backend.raft.peer.ratis.ReadIndex;
 import io.binnacle.backend.raft.peer.ratis.WaitingFollowers;
+import io.binnacle.backend.raft.peer.status.AppliedIndex;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.files.Fsync;
 import io.binnacle.spi.Workload;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.testing.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,6 +56,7 @@ class LeaseManagerTest {
   private final RatisStateMachine machine =
       new RatisStateMachine(LogLimits.DEFAULT, log, TestMembers.logOnly(), (_, _) -> {});
 
+  private final AppliedIndex applied = new AppliedIndex();
   private final Semaphore terms = new Semaphore(0);
 
   /// Runs once, when the leases next look at the store.
@@ -95,6 +100,7 @@ class LeaseManagerTest {
             this::store,
             status,
             new ReadIndex(status, connections, calls, () -> true, 1),
+            applied,
             calls,
             batcher);
     machine.setListener(
@@ -154,7 +160,22 @@ class LeaseManagerTest {
     leases.endExpired();
 
     assertThat(machine.store().leaseTtl(lease)).isPresent();
+    applied.advance(Long.MAX_VALUE);
     assertThat(leases.renew(lease)).isEmpty();
+  }
+
+  @Test
+  void aLeaseIsNotUnknownBeforeTheLeaderHasAppliedWhatIsCommitted() throws Exception {
+    long next = grant(TimeUnit.HOURS.toMillis(1)) + 1;
+    leases.renewAll();
+    FutureTask<Optional<Duration>> renewal = new FutureTask<>(() -> leases.renew(next));
+    Thread caller = Thread.ofPlatform().start(renewal);
+    Polling.eventually(() -> renewal.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+
+    assertThat(grant(TimeUnit.HOURS.toMillis(1))).isEqualTo(next);
+    applied.advance(Long.MAX_VALUE);
+
+    assertThat(renewal.get()).isPresent();
   }
 
   /// The leader of the next term has deadlines of its own, which know nothing of the renewal.

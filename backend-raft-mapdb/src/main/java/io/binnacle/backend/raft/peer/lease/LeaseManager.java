@@ -8,6 +8,7 @@ import io.binnacle.backend.raft.peer.call.LeaderCalls;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.backend.raft.peer.ratis.NoQuorumException;
 import io.binnacle.backend.raft.peer.ratis.ReadIndex;
+import io.binnacle.backend.raft.peer.status.AppliedIndex;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.mvcc.StoreErrors;
 import io.binnacle.spi.storage.Deadline;
@@ -37,6 +38,7 @@ public final class LeaseManager {
   private final Supplier<StoreStateMachine> store;
   private final RaftStatus status;
   private final ReadIndex readIndex;
+  private final AppliedIndex applied;
   private final LeaderCalls leaderCalls;
   private final ProposalBatcher batcher;
   private final PeriodicTasks tasks = new PeriodicTasks();
@@ -51,11 +53,13 @@ public final class LeaseManager {
       Supplier<StoreStateMachine> store,
       RaftStatus status,
       ReadIndex readIndex,
+      AppliedIndex applied,
       LeaderCalls leaderCalls,
       ProposalBatcher batcher) {
     this.store = store;
     this.status = status;
     this.readIndex = readIndex;
+    this.applied = applied;
     this.leaderCalls = leaderCalls;
     this.batcher = batcher;
   }
@@ -169,6 +173,23 @@ public final class LeaseManager {
   ///
   /// @throws IOException when this member does not lead
   public Optional<Duration> timeToLiveAsLeader(LeaseCall call) throws IOException {
+    long appliedBefore = applied.get();
+    Answer answer = confirmedAnswer(call);
+    if (answer.timeToLive().isPresent() || appliedBefore >= answer.readIndex()) {
+      return answer.timeToLive();
+    }
+    // A follower can apply a grant, and acknowledge it, before this member does.
+    try {
+      applied.await(answer.readIndex(), Deadline.after(Duration.ofMillis(ANSWER_MILLIS)));
+    } catch (StorageException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return confirmedAnswer(call).timeToLive();
+  }
+
+  private record Answer(Optional<Duration> timeToLive, long readIndex) {}
+
+  private Answer confirmedAnswer(LeaseCall call) throws IOException {
     LeaseDeadlines current =
         deadlinesAsLeader()
             .orElseThrow(() -> new NoQuorumException("this member is not the leader"));
@@ -179,11 +200,11 @@ public final class LeaseManager {
     // Only answer if this member is still the leader: a deposed leader can neither renew a lease
     // nor measure its time.
     try {
-      long _ = readIndex.findAsLeader().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+      long index = readIndex.findAsLeader().get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
       if (status.term() != current.term()) {
         throw new NoQuorumException("leadership was lost during the request");
       }
-      return timeToLive;
+      return new Answer(timeToLive, index);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the wait was interrupted", e);
