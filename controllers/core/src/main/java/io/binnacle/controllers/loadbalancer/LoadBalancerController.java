@@ -19,7 +19,6 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
-import io.binnacle.views.core.v1.LoadBalancerIngress;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Service;
 import java.util.ArrayList;
@@ -27,9 +26,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Gives each Service of the type LoadBalancer a simulated address, until a real node joins.
-/// Services with a `loadBalancerClass`, an address or a cloud's finalizer belong to other
-/// controllers. There is nothing to delete, so this one neither adds nor removes the finalizer.
+/// Gives each Service of the type LoadBalancer an address from a pool. A simulated pool serves only
+/// until a real node joins. Services with a `loadBalancerClass`, an address or a cloud's finalizer
+/// belong to other controllers. There is nothing to delete, so this one neither adds nor removes
+/// the finalizer.
 public final class LoadBalancerController implements TypedController {
 
   private static final String EXCLUDED_NODE =
@@ -50,7 +50,8 @@ public final class LoadBalancerController implements TypedController {
   /// The settings of the controller.
   ///
   /// @param addressPool the IP range for load balancer addresses. The default is reserved for
-  ///   documentation, so no traffic reaches a real network
+  ///   documentation, so no traffic reaches a real network. Another range enables the controller,
+  ///   also with real nodes, and you must route it
   public record Settings(@Default(SimulatedAddresses.DEFAULT_POOL) String addressPool) {}
 
   public LoadBalancerController(Settings settings, PluginContext context) throws SpiException {
@@ -61,15 +62,8 @@ public final class LoadBalancerController implements TypedController {
     this.byAddress = services.index(ADDRESSES);
   }
 
-  private static List<String> addresses(Service service) {
-    return service.status().loadBalancer().ingress().stream()
-        .map(LoadBalancerIngress::ip)
-        .filter(ip -> !ip.isEmpty())
-        .toList();
-  }
-
   private static List<String> indexValues(Service service) {
-    return wantsAddress(service) ? List.of(WAITING) : addresses(service);
+    return wantsAddress(service) ? List.of(WAITING) : LoadBalancers.addresses(service);
   }
 
   private static boolean hasBalancerType(Service service) {
@@ -116,12 +110,8 @@ public final class LoadBalancerController implements TypedController {
         .filter(service -> wantsAddress(service) || awaitsCloud(service))
         .map(Service::key)
         .ifPresent(affected::add);
-    List<String> released =
-        new ArrayList<>(before.map(LoadBalancerController::addresses).orElse(List.of()));
-    after
-        .map(LoadBalancerController::addresses)
-        .map(HashTables::setOf)
-        .ifPresent(released::removeAll);
+    List<String> released = new ArrayList<>(before.map(LoadBalancers::addresses).orElse(List.of()));
+    after.map(LoadBalancers::addresses).map(HashTables::setOf).ifPresent(released::removeAll);
     if (!released.isEmpty()) {
       affected.addAll(waiting());
     }
@@ -144,7 +134,8 @@ public final class LoadBalancerController implements TypedController {
               + FINALIZER
               + ".");
     }
-    return wantsAddress(service) && realNodes.any().isEmpty()
+    return wantsAddress(service)
+            && (!SimulatedAddresses.isSimulatedPool(pool.range()) || realNodes.any().isEmpty())
         ? ensure(service, client)
         : new Result.Done();
   }

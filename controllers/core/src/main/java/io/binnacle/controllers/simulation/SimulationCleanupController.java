@@ -36,7 +36,8 @@ import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.core.v1.Node;
 
 /// Withdraws simulated addresses and the simulated default StorageClass from a cluster that has a
-/// real node or no hollow ones. It deletes no object.
+/// real node or no hollow ones. It deletes no object, and the class is the default again once there
+/// are only hollow nodes.
 ///
 /// Few objects are affected, and only once, so one reconciliation handles all of them.
 public final class SimulationCleanupController implements TypedController, RoleOwner {
@@ -46,6 +47,9 @@ public final class SimulationCleanupController implements TypedController, RoleO
       "Removed the simulated address, which is only for clusters with hollow nodes and no real"
           + " ones.";
 
+  /// Tells a class that this controller has unmarked from one that a user has.
+  private static final String WAS_DEFAULT = "binnacle.io/default-with-hollow-nodes";
+
   private final Settings settings;
   private final Cidr pool;
   private final TypedInformer<Node> nodes;
@@ -54,16 +58,19 @@ public final class SimulationCleanupController implements TypedController, RoleO
   private final Matches<Service> servicesAsCloud;
   private final Matches<Ingress> ingresses;
   private final Matches<StorageClass> defaultClasses;
+  private final Matches<StorageClass> unmarkedClasses;
   private final Matches<PersistentVolume> unconfinedVolumes;
 
   /// The settings of the controller.
   ///
   /// @param waitForRealNode whether simulations stay until a real node joins; true on a server that
   ///   simulates nodes, addresses or a StorageClass
-  /// @param addressPool the range of simulated addresses; defaults to that of
+  /// @param onlyHollowNodes whether the server runs hollow nodes and is not set up for real ones
+  /// @param addressPool the range of load balancer addresses; defaults to that of
   ///   `service-lb-controller`
   public record Settings(
       @Default("false") boolean waitForRealNode,
+      @Default("false") boolean onlyHollowNodes,
       @Default(SimulatedAddresses.DEFAULT_POOL) String addressPool) {}
 
   /// The objects of a type that meet a condition.
@@ -96,13 +103,9 @@ public final class SimulationCleanupController implements TypedController, RoleO
         new Matches<>(
             context, Service.TYPE, service -> SimulatedAddresses.isSimulatedAsCloud(service, pool));
     this.ingresses = new Matches<>(context, Ingress.TYPE, SimulatedAddresses::isSimulated);
-    this.defaultClasses =
-        new Matches<>(
-            context,
-            StorageClass.TYPE,
-            each ->
-                each.provisioner().equals(SimulatedVolumes.PROVISIONER)
-                    && StorageClasses.isDefault(each));
+    this.defaultClasses = new Matches<>(context, StorageClass.TYPE, StorageClasses::isDefault);
+    this.unmarkedClasses =
+        new Matches<>(context, StorageClass.TYPE, each -> each.annotation(WAS_DEFAULT).isPresent());
     this.unconfinedVolumes =
         new Matches<>(
             context,
@@ -126,7 +129,7 @@ public final class SimulationCleanupController implements TypedController, RoleO
         services.trigger,
         servicesAsCloud.trigger,
         ingresses.trigger,
-        defaultClasses.trigger,
+        Triggers.onChange(StorageClass.TYPE, (_, _) -> List.of(ALL)),
         unconfinedVolumes.trigger,
         Triggers.onChange(
             Node.TYPE,
@@ -134,12 +137,13 @@ public final class SimulationCleanupController implements TypedController, RoleO
   }
 
   /// What the decisions read from a Node.
-  private record NodeKind(boolean isReal, boolean isHollow, boolean isInCloud) {
+  private record NodeKind(boolean isReal, boolean isHollow, boolean isRetired, boolean isInCloud) {
     static NodeKind of(Node node) {
       boolean isHollow = HollowNodes.hasHollowAnnotation(node);
       return new NodeKind(
           HollowNodes.hasRealKubelet(node),
           isHollow,
+          HollowNodes.isRetired(node),
           !isHollow && !node.spec().providerID().isEmpty());
     }
   }
@@ -153,6 +157,8 @@ public final class SimulationCleanupController implements TypedController, RoleO
     if (!settings.waitForRealNode() || realNodes.any().isPresent()) {
       unmarkDefaultClasses(client);
       removeAddresses(client);
+    } else if (isOnlyHollow()) {
+      restoreDefaultClasses(client);
     }
     releaseServicesAsCloud(client);
     confineVolumes(client);
@@ -161,13 +167,27 @@ public final class SimulationCleanupController implements TypedController, RoleO
 
   private void unmarkDefaultClasses(TypedClient client) throws SpiException {
     for (StorageClass storageClass : defaultClasses.list()) {
-      client.update(StorageClasses.withoutDefaultMark(storageClass));
+      if (!storageClass.provisioner().equals(SimulatedVolumes.PROVISIONER)) {
+        continue;
+      }
+      client.update(
+          StorageClasses.withoutDefaultMark(storageClass).withAnnotation(WAS_DEFAULT, "true"));
       client.recordEvent(
           storageClass,
           EventType.WARNING,
           REASON,
           "This StorageClass is no longer the default, because its volumes store no data and are"
               + " only for hollow nodes.");
+    }
+  }
+
+  /// A default that the user has chosen meanwhile takes precedence.
+  private void restoreDefaultClasses(TypedClient client) throws SpiException {
+    boolean hasDefault = !defaultClasses.list().isEmpty();
+    for (StorageClass storageClass : unmarkedClasses.list()) {
+      if (!hasDefault || StorageClasses.isDefault(storageClass)) {
+        client.update(StorageClasses.withDefaultMark(storageClass).withoutAnnotation(WAS_DEFAULT));
+      }
     }
   }
 
@@ -191,8 +211,14 @@ public final class SimulationCleanupController implements TypedController, RoleO
     if (affected.isEmpty() || nodeKinds().anyMatch(NodeKind::isInCloud)) {
       return;
     }
+    boolean isSimulated = SimulatedAddresses.isSimulatedPool(settings.addressPool());
     for (Service service : affected) {
-      LoadBalancers.patch(service.withoutFinalizer(LoadBalancers.FINALIZER), List.of(), client);
+      if (isSimulated || service.hasFinalizer(LoadBalancers.FINALIZER)) {
+        LoadBalancers.patch(
+            service.withoutFinalizer(LoadBalancers.FINALIZER),
+            isSimulated ? List.of() : LoadBalancers.addresses(service),
+            client);
+      }
     }
   }
 
@@ -201,7 +227,8 @@ public final class SimulationCleanupController implements TypedController, RoleO
     List<PersistentVolume> affected = unconfinedVolumes.list();
     if (affected.isEmpty()
         || nodes.list().isEmpty()
-        || nodeKinds().anyMatch(node -> node.isReal() || !node.isHollow())) {
+        || !isOnlyHollow()
+        || !nodeKinds().allMatch(NodeKind::isHollow)) {
       return;
     }
     for (PersistentVolume volume : affected) {
@@ -209,6 +236,12 @@ public final class SimulationCleanupController implements TypedController, RoleO
           volume.withSpec(
               spec -> spec.withNodeAffinity(SimulatedVolumes.hollowNodeAffinity(List.of()))));
     }
+  }
+
+  /// A retired hollow node is the trace of a real one, whose Node may have been deleted.
+  private boolean isOnlyHollow() {
+    return settings.onlyHollowNodes()
+        && nodeKinds().noneMatch(node -> node.isReal() || node.isRetired());
   }
 
   private Stream<NodeKind> nodeKinds() {

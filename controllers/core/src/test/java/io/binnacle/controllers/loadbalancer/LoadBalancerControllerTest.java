@@ -34,7 +34,7 @@ class LoadBalancerControllerTest {
     cluster =
         TestCluster.start(
             directory,
-            Map.of("service-lb-controller", TestCluster.parse("address-pool: 198.51.100.0/30")));
+            Map.of("service-lb-controller", TestCluster.parse("address-pool: 192.0.2.0/30")));
   }
 
   @AfterAll
@@ -71,16 +71,16 @@ class LoadBalancerControllerTest {
 
   @Test
   void allocatesAndReleasesAddresses() {
-    create("one", "loadBalancerIP: 198.51.100.2");
-    eventually("it is the one", () -> addresses("one").equals(List.of("198.51.100.2")));
+    create("one", "loadBalancerIP: 192.0.2.2");
+    eventually("it is the one", () -> addresses("one").equals(List.of("192.0.2.2")));
     assertThat(cluster.get(SERVICES, "one").texts("metadata", "finalizers")).isEmpty();
     create("two", "");
-    eventually("it is another one", () -> addresses("two").equals(List.of("198.51.100.1")));
+    eventually("it is another one", () -> addresses("two").equals(List.of("192.0.2.1")));
     create("three", "");
     cluster.remains("no address is left", () -> addresses("three").isEmpty());
 
     var _ = cluster.patch(SERVICES, "two", "", "spec: {type: ClusterIP}");
-    eventually("it is given on", () -> addresses("three").equals(List.of("198.51.100.1")));
+    eventually("it is given on", () -> addresses("three").equals(List.of("192.0.2.1")));
     assertThat(addresses("two")).isEmpty();
     assertThat(cluster.get(SERVICES, "two").texts("metadata", "finalizers")).isEmpty();
   }

@@ -133,7 +133,7 @@ class SimulationCleanupControllerTest {
 
   @Test
   void confinesAnEarlierVolumeOnlyIfNoNodeCanHaveItsData() throws Exception {
-    try (TestCluster cluster = TestCluster.start(directory, CLEANUP)) {
+    try (TestCluster cluster = startWithOnlyHollowNodes()) {
       var _ =
           cluster.create(
               NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
@@ -144,6 +144,84 @@ class SimulationCleanupControllerTest {
       assertThat(SimulatedVolumes.isMountable(PersistentVolume.of(cluster.get(VOLUMES, "empty"))))
           .isFalse();
       assertThat(cluster.get(VOLUMES, "used").at("spec", "nodeAffinity")).isEmpty();
+    }
+  }
+
+  private TestCluster startWithOnlyHollowNodes() throws Exception {
+    return TestCluster.start(
+        directory,
+        Map.of(CLEANUP, TestCluster.parse("{wait-for-real-node: true, only-hollow-nodes: true}")));
+  }
+
+  @Test
+  void confinesNoVolumeAfterARealNodeHasLeft() throws Exception {
+    try (TestCluster cluster = startWithOnlyHollowNodes()) {
+      var _ =
+          cluster.create(
+              NODES,
+              """
+              metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}
+              spec: {taints: [{key: binnacle.io/real-nodes-joined, effect: NoSchedule}]}
+              """);
+      createMountableVolume(cluster, "used");
+
+      assertThat(cluster.get(VOLUMES, "used").at("spec", "nodeAffinity")).isEmpty();
+    }
+  }
+
+  @Test
+  void confinesNoVolumeOnAServerForRealNodes() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, CLEANUP)) {
+      var _ =
+          cluster.create(
+              NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
+      createMountableVolume(cluster, "used");
+
+      assertThat(cluster.get(VOLUMES, "used").at("spec", "nodeAffinity")).isEmpty();
+    }
+  }
+
+  @Test
+  void addressesFromTheAdministratorsPoolStay() throws Exception {
+    ObjectValue pool = TestCluster.parse("address-pool: 10.1.0.0/24");
+    try (TestCluster cluster =
+        TestCluster.start(directory, Map.of(CLEANUP, pool, "service-lb-controller", pool))) {
+      cluster.registerKubelet("real");
+      createBalancedService(cluster, "earlier", "cloud-controller-manager", "10.1.0.9");
+      createService(cluster, "new");
+
+      assertThat(
+              Service.of(cluster.get(SERVICES, "earlier"))
+                  .status()
+                  .loadBalancer()
+                  .ingress()
+                  .stream())
+          .map(ingress -> ingress.ip())
+          .containsExactly("10.1.0.9");
+      assertThat(cluster.get(SERVICES, "earlier").texts("metadata", "finalizers")).isEmpty();
+      assertThat(hasAddress(cluster, SERVICES, "new")).isTrue();
+    }
+  }
+
+  @Test
+  void hollowNodesGetBackOnlyTheDefaultClassThatTheCleanupHasUnmarked() throws Exception {
+    try (TestCluster cluster = startWithOnlyHollowNodes()) {
+      createDefaultClass(cluster, "standard", SimulatedVolumes.PROVISIONER);
+      cluster.registerKubelet("real");
+      assertThat(isDefault(cluster, "standard")).isFalse();
+      createDefaultClass(cluster, "disk", "example.com/disk");
+      cluster.delete(NODES, "real", "");
+      assertThat(isDefault(cluster, "standard")).isFalse();
+
+      cluster.delete(StorageClass.TYPE.resource(), "disk", "");
+      assertThat(isDefault(cluster, "standard")).isTrue();
+
+      cluster.writeAs(
+          "kubectl",
+          "PATCH",
+          "/apis/storage.k8s.io/v1/storageclasses/standard",
+          "metadata: {annotations: {storageclass.kubernetes.io/is-default-class: 'false'}}");
+      assertThat(isDefault(cluster, "standard")).isFalse();
     }
   }
 

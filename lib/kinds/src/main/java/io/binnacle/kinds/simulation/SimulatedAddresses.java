@@ -20,10 +20,17 @@ public final class SimulatedAddresses {
   /// The field manager up to release 0.6.0. Real clouds use it too.
   private static final String CLOUD_MANAGER = "cloud-controller-manager";
 
+  private static final Cidr SIMULATED = Cidr.parse(DEFAULT_POOL).orElseThrow();
+
   private SimulatedAddresses() {}
 
+  /// Whether a pool has only simulated addresses. The administrator may route any other.
+  public static boolean isSimulatedPool(String range) {
+    return Cidr.parseIpv4(range).filter(SIMULATED::contains).isPresent();
+  }
+
   public static boolean isSimulated(Service service) {
-    return hasAddressFrom(SERVICE_CONTROLLER, service);
+    return hasAddressFrom(SERVICE_CONTROLLER, service) && hasOnlyAddressesIn(SIMULATED, service);
   }
 
   public static boolean isSimulated(Ingress ingress) {
@@ -34,10 +41,13 @@ public final class SimulatedAddresses {
   ///
   /// @param pool the range from which that release assigned addresses
   public static boolean isSimulatedAsCloud(Service service, Cidr pool) {
-    return hasAddressFrom(CLOUD_MANAGER, service)
-        && service.status().loadBalancer().ingress().stream()
-            .allMatch(
-                ingress -> Cidr.parseIpv4(ingress.ip() + "/32").filter(pool::contains).isPresent());
+    return hasAddressFrom(CLOUD_MANAGER, service) && hasOnlyAddressesIn(pool, service);
+  }
+
+  private static boolean hasOnlyAddressesIn(Cidr pool, Service service) {
+    return service.status().loadBalancer().ingress().stream()
+        .allMatch(
+            ingress -> Cidr.parseIpv4(ingress.ip() + "/32").filter(pool::contains).isPresent());
   }
 
   private static boolean hasAddressFrom(String manager, ApiObject<?> object) {

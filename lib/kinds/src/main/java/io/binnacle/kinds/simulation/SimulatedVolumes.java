@@ -24,11 +24,16 @@ public final class SimulatedVolumes {
     return volume.annotation(PROVISIONED_BY).equals(Optional.of(PROVISIONER));
   }
 
-  /// Whether a real kubelet may mount a simulated volume, and so may keep data in it. Releases up
-  /// to 0.6.0 created such volumes.
-  public static boolean isMountable(PersistentVolume volume) {
+  /// Whether a real kubelet may have written to a simulated volume. Releases up to 0.6.0 created
+  /// such volumes.
+  public static boolean mayHoldData(PersistentVolume volume) {
     return isSimulated(volume)
-        && volume.spec().hostPath().type().equals(Optional.of("DirectoryOrCreate"))
+        && volume.spec().hostPath().type().equals(Optional.of("DirectoryOrCreate"));
+  }
+
+  /// Whether a real kubelet can still mount a simulated volume.
+  public static boolean isMountable(PersistentVolume volume) {
+    return mayHoldData(volume)
         && !volume.spec().nodeAffinity().equals(hollowNodeAffinity(List.of()));
   }
 

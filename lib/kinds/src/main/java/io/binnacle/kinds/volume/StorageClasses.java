@@ -19,4 +19,8 @@ public final class StorageClasses {
   public static StorageClass withoutDefaultMark(StorageClass storageClass) {
     return storageClass.withAnnotation(DEFAULT, "false").withoutAnnotation(BETA_DEFAULT);
   }
+
+  public static StorageClass withDefaultMark(StorageClass storageClass) {
+    return storageClass.withAnnotation(DEFAULT, "true");
+  }
 }

@@ -76,12 +76,24 @@ final class SimulationChecks {
                 "copy the data from /var/lib/simulated on the nodes to real volumes, and then"
                     + " delete the PVCs"),
             new Rule(
+                "confined-volumes",
+                matching(
+                    cache,
+                    PersistentVolume.TYPE,
+                    each ->
+                        SimulatedVolumes.mayHoldData(each) && !SimulatedVolumes.isMountable(each)),
+                Severity.WARNING,
+                /* isForHollowNodes= */ true,
+                "real nodes cannot use these simulated PersistentVolumes of an earlier release",
+                "if a real node has ever mounted one, copy the data from /var/lib/simulated on that"
+                    + " node to a real volume; then delete the PVCs"),
+            new Rule(
                 "volumes",
                 matching(
                     cache,
                     PersistentVolume.TYPE,
                     each ->
-                        SimulatedVolumes.isSimulated(each) && !SimulatedVolumes.isMountable(each)),
+                        SimulatedVolumes.isSimulated(each) && !SimulatedVolumes.mayHoldData(each)),
                 Severity.WARNING,
                 /* isForHollowNodes= */ true,
                 "real nodes cannot use these simulated PersistentVolumes",

@@ -180,19 +180,31 @@ final class ControllerSettings {
 
   private boolean isOnByDefault(ControllerFactory<?> factory) {
     if (factory.name().equals(SimulatedAddresses.SERVICE_CONTROLLER)) {
-      return hasHollowNodes() && !hasRealNodes();
+      return hasRoutedPool() || (hasHollowNodes() && !hasRealNodes());
     }
     return factory.isOnByDefault()
         || (hasRealNodes() && RealNodeSettings.ADDED_CONTROLLERS.contains(factory.name()));
+  }
+
+  private boolean hasRoutedPool() {
+    return configuration
+        .sections(ExtensionPoint.CONTROLLERS)
+        .text(SimulatedAddresses.SERVICE_CONTROLLER, "address-pool")
+        .filter(pool -> !SimulatedAddresses.isSimulatedPool(pool))
+        .isPresent();
   }
 
   /// The cleanup must not undo what another of the selected controllers does.
   private ObjectValue cleanupSettings(List<String> selected) {
     boolean simulates =
         (hasHollowNodes() && !hasRealNodes())
-            || selected.contains(SimulatedAddresses.SERVICE_CONTROLLER)
+            || (selected.contains(SimulatedAddresses.SERVICE_CONTROLLER) && !hasRoutedPool())
             || selected.stream().anyMatch(WITH_HOLLOW_NODES::contains);
-    ObjectValue settings = ObjectValue.of("wait-for-real-node", Value.of(simulates));
+    ObjectValue settings =
+        ObjectValue.of("wait-for-real-node", Value.of(simulates))
+            .with(
+                "only-hollow-nodes",
+                Value.of(hasHollowNodes() && RealNodeSettings.source(configuration).isEmpty()));
     return configuration
         .sections(ExtensionPoint.CONTROLLERS)
         .at(SimulatedAddresses.SERVICE_CONTROLLER, "address-pool")

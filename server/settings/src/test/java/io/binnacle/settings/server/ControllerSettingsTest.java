@@ -150,7 +150,8 @@ class ControllerSettingsTest {
             ObjectValue.of("simulated-volumes", Value.of(isSimulated)))
         .containsEntry(
             "simulation-cleanup-controller",
-            ObjectValue.of("wait-for-real-node", Value.of(isSimulated)));
+            ObjectValue.of("wait-for-real-node", Value.of(isSimulated))
+                .with("only-hollow-nodes", Value.of(isSimulated)));
   }
 
   @Test
@@ -191,5 +192,21 @@ class ControllerSettingsTest {
     ControllerOptions selected =
         select(Map.of(Setting.CONTROLLERS, "-*", Setting.SCHEDULER, "true", Setting.NODES, "0"));
     assertThat(names(selected.enabled())).containsExactly("scheduler");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.1.0.0/24, true", "192.0.2.0/25, false"})
+  void aRoutedPoolIsServedWithoutHollowNodes(String pool, boolean isServed) throws Exception {
+    ObjectValue content =
+        ObjectValue.empty()
+            .withAt(Value.of(pool), "controllers", "service-lb-controller", "address-pool");
+    Configuration configuration =
+        Configuration.of(
+            Map.of(Setting.NODES, "0"), Map.of(), Optional.of(ConfigurationFile.of("f", content)));
+
+    assertThat(
+            names(ControllerSettings.of(configuration, PLUGINS).enabled())
+                .contains("service-lb-controller"))
+        .isEqualTo(isServed);
   }
 }

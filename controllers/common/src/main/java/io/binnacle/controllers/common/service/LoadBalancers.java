@@ -18,6 +18,13 @@ public final class LoadBalancers {
 
   private LoadBalancers() {}
 
+  public static List<String> addresses(Service service) {
+    return service.status().loadBalancer().ingress().stream()
+        .map(LoadBalancerIngress::ip)
+        .filter(ip -> !ip.isEmpty())
+        .toList();
+  }
+
   /// Writes the finalizers and addresses of a Service through its subresource `status`, since
   /// controllers are not authorized to change the Service itself.
   public static void patch(Service service, List<String> addresses, TypedClient client)

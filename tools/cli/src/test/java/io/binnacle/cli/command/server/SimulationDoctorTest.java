@@ -93,6 +93,18 @@ class SimulationDoctorTest {
               "PATCH",
               VOLUMES + "/database",
               "application/merge-patch+json",
+              """
+          {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions":
+            [{"key": "binnacle.io/hollow", "operator": "In", "values": ["true"]}]}]}}}}
+          """);
+      eventually(() -> findings(admin).contains("confined-volumes: database"));
+      assertThat(admin.get("/binnacle/doctor").text()).doesNotContain("no data");
+
+      var _ =
+          admin.send(
+              "PATCH",
+              VOLUMES + "/database",
+              "application/merge-patch+json",
               "{\"metadata\":{\"annotations\":null}}");
 
       eventually(() -> findings(admin).size() == others.length);
