@@ -1,5 +1,6 @@
 package io.binnacle.cli.takeover;
 
+import io.binnacle.settings.upstream.GivenFlag;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
@@ -17,13 +18,32 @@ public final class FlagsFile {
     List<String> lines = TextFile.read(file).lines().toList();
     List<OldProgram> programs = new ArrayList<>();
     try {
+      boolean isElsewhere = SystemdUnits.isUnit(lines) || ProcessList.isProcessList(lines);
       for (OldCommand command : commands(lines)) {
-        command.program().ifPresent(programs::add);
+        isElsewhere |= command.mayChangeDirectory();
+        Optional<OldProgram> program = command.program();
+        if (program.isPresent() && isElsewhere) {
+          requireAbsolutePaths(program.get(), command.line());
+        }
+        program.ifPresent(programs::add);
       }
     } catch (LineException e) {
       throw SpiException.misconfigured(file + ":" + e.line() + ": " + e.getMessage());
     }
     return OldControlPlane.of(file.toString(), programs, Optional.empty(), /* isExact= */ false);
+  }
+
+  /// A relative path would select a file in the directory of the import, such as another CA.
+  private static void requireAbsolutePaths(OldProgram program, int line) throws LineException {
+    for (GivenFlag flag : program.flags()) {
+      // "-" is standard output, and "@" begins an abstract socket.
+      if (SettingsTranslation.pathsIn(flag).stream().anyMatch(path -> !path.matches("-?|[/@].*"))) {
+        throw new LineException(
+            line,
+            "--%s has a relative path, but the program may have run in another directory than the import; write the absolute path"
+                .formatted(flag.name()));
+      }
+    }
   }
 
   private static List<OldCommand> commands(List<String> lines) throws LineException {

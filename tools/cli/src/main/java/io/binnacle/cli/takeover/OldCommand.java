@@ -27,6 +27,10 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
   private static final Set<String> WRAPPERS =
       Set.of("exec", "nohup", "sudo", "env", "nice", "ionice", "setsid", "taskset", "go-runner");
 
+  /// These change the shell's directory, or run commands that the file does not show.
+  private static final Set<String> CHANGING_DIRECTORY =
+      Set.of("cd", "pushd", "popd", "source", ".", "eval", "command", "builtin");
+
   private static final Pattern PROGRAM_WITH_FLAG =
       Pattern.compile("kube-(apiserver|controller-manager|scheduler)\\s+--");
 
@@ -99,6 +103,13 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
     } catch (SpiException e) {
       throw new LineException(line, String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Options of a wrapper count too, such as `env -C` and `sudo -i`.
+  boolean mayChangeDirectory() {
+    return CHANGING_DIRECTORY.contains(words.getFirst())
+        || words.subList(0, findProgram(words).orElse(0)).stream()
+            .anyMatch(word -> word.startsWith("-"));
   }
 
   /// The directory of a program may be unknown.

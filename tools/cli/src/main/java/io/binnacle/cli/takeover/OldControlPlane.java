@@ -81,4 +81,8 @@ public record OldControlPlane(
   public boolean hasExternalSigner() {
     return apiServer().valueOf(Setting.SERVICE_ACCOUNTS.signingEndpoint.key()).isPresent();
   }
+
+  public boolean hasIssuer() {
+    return apiServer().valueOf(Setting.SERVICE_ACCOUNTS.issuer.key()).isPresent();
+  }
 }

@@ -156,6 +156,22 @@ public final class SettingsTranslation {
     }
   }
 
+  /// Returns the paths of files in the value of a flag.
+  static List<String> pathsIn(GivenFlag flag) {
+    if (flag.name().equals("tls-sni-cert-key")) {
+      return List.of(flag.value().split(":", 2)[0].split(",", 2));
+    }
+    boolean isFile =
+        isFileKey(flag.name())
+            || Setting.values().stream()
+                .anyMatch(setting -> setting.key().equals(flag.name()) && namesFile(setting));
+    return isFile ? List.of(flag.value()) : List.of();
+  }
+
+  private static boolean isFileKey(String name) {
+    return name.matches("config|.*-file");
+  }
+
   private static boolean namesFile(Setting<?> setting) {
     return setting.kind() == Setting.Kind.PATH
         || setting == Setting.SERVICE_ACCOUNTS.keyFile
@@ -193,10 +209,7 @@ public final class SettingsTranslation {
       case INT, INT64 -> Value.of(Long.parseLong(given.value()));
       case FLOAT32, FLOAT64 -> new NumberValue.FloatNumber(Double.parseDouble(given.value()));
       default ->
-          Value.of(
-              given.name().matches("config|.*-file")
-                  ? files.locate(program, given.value())
-                  : given.value());
+          Value.of(isFileKey(given.name()) ? files.locate(program, given.value()) : given.value());
     };
   }
 

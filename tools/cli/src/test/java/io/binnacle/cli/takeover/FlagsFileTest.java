@@ -215,4 +215,28 @@ class FlagsFileTest {
     return ProcessResult.of(List.of("bash"), folder, Map.of(), program, Duration.ofMinutes(1))
         .out();
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cd /etc/kubernetes⏎kube-apiserver --client-ca-file=ca.crt",
+        ". ./env⏎kube-apiserver --encryption-provider-config ../keys.yaml",
+        "#!/bin/sh⏎env -C /etc kube-apiserver --tls-sni-cert-key=/a.crt,a.key:example.com",
+        "[Service]⏎ExecStart=/bin/kube-apiserver --audit-log-path=audit.log",
+        "1 kube-apiserver --v=2⏎2 kube-scheduler --config=scheduler.yaml"
+      })
+  void rejectsARelativePathIfTheDirectoryMayDiffer(String text) {
+    assertThatThrownBy(() -> read(text))
+        .hasMessageContainingAll("flags:2: --", "write the absolute path");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kube-apiserver --client-ca-file=ca.crt",
+        "cd /etc⏎kube-apiserver --client-ca-file=/ca.crt --audit-log-path=- --token-auth-file="
+      })
+  void acceptsPathsWhoseMeaningIsCertain(String text) throws Exception {
+    assertThat(read(text).apiServer().valueOf("client-ca-file")).isPresent();
+  }
 }

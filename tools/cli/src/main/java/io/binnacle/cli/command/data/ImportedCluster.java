@@ -160,14 +160,16 @@ final class ImportedCluster {
               + ": is not the CA of the cluster in the snapshot; specify that cluster's --pki, or"
               + " pass --new-keys to replace its CA");
     }
-    boolean hasSource =
-        call.arguments().isGiven(ImportCommand.STATIC_PODS)
-            || call.arguments().isGiven(ImportCommand.FLAGS_FILE)
-            || !stored.kubeadm().isEmpty();
-    if (!hasSource && !call.configuration().isSet(Setting.SERVICE_ACCOUNTS.issuer)) {
+    boolean hasFlagsFile = call.arguments().isGiven(ImportCommand.FLAGS_FILE);
+    boolean knowsIssuer =
+        old.isExact() || (hasFlagsFile ? old.hasIssuer() : !stored.kubeadm().isEmpty());
+    if (!knowsIssuer && !call.configuration().isSet(Setting.SERVICE_ACCOUNTS.issuer)) {
       throw SpiException.misconfigured(
-          "the snapshot has no settings, and existing tokens work only with the cluster's service"
-              + " account issuer; pass --static-pods, --flags-file or --service-account-issuer");
+          hasFlagsFile
+              ? old.source()
+                  + ": kube-apiserver has no --service-account-issuer, and existing tokens work only with the cluster's issuer; add that flag to the file, or pass it to the import"
+              : "the snapshot has no settings, and existing tokens work only with the cluster's service"
+                  + " account issuer; pass --static-pods, --flags-file or --service-account-issuer");
     }
   }
 

@@ -67,6 +67,7 @@ class ImportSettingsTest {
                 Stream.of(
                     "--flags-file",
                     path("flags"),
+                    "--service-account-issuer=https://issuer.example",
                     "--encryption-provider-config",
                     path("encryption.yaml")),
                 Stream.of(flags))
@@ -292,5 +293,19 @@ class ImportSettingsTest {
                   .text("data", "ca.crt")
                   .equals(Optional.of(Files.readString(folder.resolve("pki/ca.crt")))));
     }
+  }
+
+  @Test
+  void aFlagsFileMustHaveTheIssuer() throws Exception {
+    String[] flags = {
+      "--flags-file=" + path("flags"), "--encryption-provider-config=" + path("encryption.yaml")
+    };
+    Files.writeString(folder.resolve("flags"), API_SERVER);
+    assertThat(importWith(flags).err()).contains("has no --service-account-issuer");
+    assertThat(folder.resolve("data")).doesNotExist();
+
+    Files.writeString(folder.resolve("flags"), API_SERVER + "--service-account-issuer=https://a");
+    assertThat(importWith(flags).status()).isEqualTo(ExitStatus.CLEAN);
+    assertThat(written().texts("service-account-issuer")).containsExactly("https://a");
   }
 }
