@@ -10,6 +10,8 @@ final class ColumnTitles {
   private static final Pattern SECRET =
       Pattern.compile(
           "(bearer|api|access|auth|static)?(token|key)s?|passw(or)?ds?|pwd?|pass|secrets?|credentials?");
+  private static final Pattern PART_OF_SECRET =
+      Pattern.compile(".*(token|key|pass|pwd|secret|credential).*");
   private static final Pattern USER = Pattern.compile("(user)?names?|users?|login|account|email");
   private static final Pattern UID = Pattern.compile("(user)?u?u?ids?");
   private static final Pattern GROUPS = Pattern.compile("(user)?group(name)?s?(optional)?");
@@ -22,7 +24,7 @@ final class ColumnTitles {
   static boolean looksLikeHeader(List<String> columns) {
     boolean namesSecret = columns.stream().anyMatch(column -> is(SECRET, column));
     if (columns.stream().filter(ColumnTitles::isTitle).count() >= 2
-        && (namesSecret || isTitle(columns.getFirst()))) {
+        && (namesSecret || isTitle(columns.getFirst()) || is(PART_OF_SECRET, columns.getFirst()))) {
       return !isNumber(columns.get(2));
     }
     List<String> required = columns.subList(0, 3);

@@ -165,7 +165,7 @@ final class UserFile {
     if (!ColumnTitles.areInOrder(columns)) {
       throw invalid(
           lineNumber,
-          "looks like a header, but the columns must be %s,user,uid,groups; put them in that order, and use these titles or none"
+          "looks like a header, but the columns must be %s,user,uid,groups; put them in that order, and use these titles or none. If the line is a user, give it a number as its uid"
               .formatted(secret));
     }
     return true;

@@ -158,15 +158,27 @@ class TokenFileAuthenticatorTest {
         ",token,user,uid",
         "Benutzer,Token,Nummer",
         "Jeton,Utilisateur,UID",
+        "token_value,user_name,user_id",
+        "k8s-token,username,uid",
+        "mytoken,admin,uid",
+        "secret,jane,janedoe",
         "# user, token, uid"
       })
   void anyOtherHeaderIsRejected(String header) {
     assertThat(catchThrowableOfType(SpiException.class, () -> reading("t0,first,0", header)))
-        .hasMessageStartingWith(file() + ":2: looks like a header");
+        .hasMessageStartingWith(file() + ":2: looks like a header")
+        .hasMessageEndingWith("give it a number as its uid");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a1b2,user,uid,group", "password,admin,admin", "secret,user,1000"})
+  @ValueSource(
+      strings = {
+        "a1b2,user,uid,group",
+        "password,admin,admin",
+        "secret,user,1000",
+        "mytoken,admin,1",
+        "k8s-token,user,1,group"
+      })
   void aUserMayHaveAWordOfAHeader(String line) throws Exception {
     String[] columns = line.split(",", -1);
     assertThat(user(reading(line), columns[0]).name()).isEqualTo(columns[1]);
