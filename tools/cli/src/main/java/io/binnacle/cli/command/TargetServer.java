@@ -102,6 +102,17 @@ public final class TargetServer {
         : Optional.empty();
   }
 
+  /// Returns [#dataDirectory] for a command that cannot do without it.
+  public static Path requireDataDirectory(
+      Configuration configuration, CommandEnvironment environment) throws SpiException {
+    return dataDirectory(configuration, environment)
+        .orElseThrow(
+            () ->
+                configuration.error(
+                    configuration.isSet(Setting.CONTEXT) ? Setting.CONTEXT : Setting.KUBECONFIG,
+                    "selects a cluster whose data directory is unknown, and this command needs its files; remove the setting, and use --data-dir"));
+  }
+
   private static void requireSameDefaults(Target local, Target current, Configuration configuration)
       throws SpiException {
     if (!local.isSameCluster(current)) {

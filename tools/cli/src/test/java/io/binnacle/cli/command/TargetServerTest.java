@@ -115,6 +115,29 @@ class TargetServerTest {
         .contains("\"to-current\"");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "certs renew",
+        "certs renew-ca",
+        "kubeconfig",
+        "certs etcd-client a --out-dir=out"
+      })
+  void commandsForFilesFollowTheVariables(String command) throws Exception {
+    writeKubeconfig("config", "current");
+    writeKubeconfig(".local/share/binnacle/clusters/staging/data/admin.kubeconfig", "named");
+    String[] words = command.split(" ", -1);
+
+    CommandRun remote =
+        CommandRun.of(folder, Map.of("BINNACLE_KUBECONFIG", "" + folder.resolve("config")), words);
+    CommandRun named =
+        CommandRun.of(folder, Map.of("HOME", "" + folder, "BINNACLE_CONTEXT", "staging"), words);
+
+    assertThat(remote.err())
+        .contains("BINNACLE_KUBECONFIG: selects a cluster whose data directory");
+    assertThat(named.out() + named.err()).containsAnyOf("clusters/staging/data", "to-named");
+  }
+
   private String run(String command, String variable, String value, String flag) {
     String[] words = command.replaceFirst(" |$", " " + flag + " ").strip().split(" ", -1);
     CommandRun run = CommandRun.of(folder, Map.of(variable, value), words);

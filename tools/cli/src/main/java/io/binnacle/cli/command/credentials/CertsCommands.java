@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.TextTable;
@@ -9,10 +10,8 @@ import io.binnacle.cluster.keys.AcceptedNewKeys;
 import io.binnacle.cluster.keys.KeyDirectory;
 import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.CaRenewal;
 import io.binnacle.tls.CertificateFiles;
@@ -48,7 +47,7 @@ public final class CertsCommands {
 
   /// Prints one line per certificate: name, subject, expiry, days left.
   public static int list(CommandCall call) throws SpiException {
-    Path data = directory(call.configuration());
+    Path data = directory(call);
     Instant now = call.clock().instant();
     TextTable table = new TextTable();
     for (CertificateFiles.NamedCertificate named : CertificateFiles.list(data.resolve("pki"))) {
@@ -68,7 +67,7 @@ public final class CertsCommands {
 
   /// Renews all certificates but those of the CAs; a running server reloads them by itself.
   public static int renew(CommandCall call) throws SpiException {
-    Path data = directory(call.configuration());
+    Path data = directory(call);
     Optional<String> invalid = invalidCas(data, call.clock().instant());
     if (invalid.isPresent()) {
       throw CommandErrors.failure(invalid.get());
@@ -92,7 +91,7 @@ public final class CertsCommands {
 
   /// Renews the CAs that are not valid now or expire soon, with their keys.
   public static int renewCas(CommandCall call) throws SpiException {
-    Path data = directory(call.configuration());
+    Path data = directory(call);
     new KeyDirectory(data, Set.of()).requireUsable(/* hasStore= */ false);
     List<String> renewed = CaRenewal.renew(data, call.clock());
     renewed.forEach(name -> call.print(name + " is renewed"));
@@ -112,7 +111,7 @@ public final class CertsCommands {
               .filter(key -> key != SharedKey.ROTATION)
               .orElseThrow(() -> CommandErrors.usage("\"" + name + "\" is not " + KEYS)));
     }
-    Path data = DirectoryTrust.dataDirectory(call.configuration());
+    Path data = TargetServer.requireDataDirectory(call.configuration(), call.environment());
     String source = call.configuration().sourceOf(Setting.DATA_DIR);
     if (!DataDirectory.hasStore(data) || DataDirectory.isLeftover(data)) {
       throw CommandErrors.usage(
@@ -146,8 +145,9 @@ public final class CertsCommands {
     missing.forEach(file -> call.print(file + " is created"));
   }
 
-  private static Path directory(Configuration configuration) throws StartException {
-    Path data = DirectoryTrust.dataDirectory(configuration);
+  private static Path directory(CommandCall call) throws SpiException {
+    Configuration configuration = call.configuration();
+    Path data = TargetServer.requireDataDirectory(configuration, call.environment());
     if (!Files.exists(data.resolve("pki").resolve("ca.crt"))) {
       throw CommandErrors.usage(
           configuration.sourceOf(Setting.DATA_DIR)

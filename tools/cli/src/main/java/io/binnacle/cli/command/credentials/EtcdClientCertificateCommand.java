@@ -1,12 +1,12 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.settings.ownership.DirectoryTrust;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.EtcdPki;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class EtcdClientCertificateCommand {
     }
     Path output = arguments.path(OUT_DIR);
     EtcdPki.writeClient(
-        DirectoryTrust.dataDirectory(call.configuration()).resolve("pki"),
+        TargetServer.requireDataDirectory(call.configuration(), call.environment()).resolve("pki"),
         name,
         organizations(arguments.get(OBJECTS)),
         DurationFlag.read(arguments),

@@ -1,12 +1,11 @@
 package io.binnacle.cli.command.credentials;
 
+import io.binnacle.spi.SpiException;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.settings.Setting;
-import io.binnacle.settings.ownership.DirectoryTrust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,9 +15,10 @@ import java.nio.file.Path;
 public final class KubeconfigCommand {
   private KubeconfigCommand() {}
 
-  public static int run(CommandCall call) throws StartException {
+  public static int run(CommandCall call) throws SpiException {
     Path file =
-        DirectoryTrust.dataDirectory(call.configuration()).resolve(TargetServer.ADMIN_KUBECONFIG);
+        TargetServer.requireDataDirectory(call.configuration(), call.environment())
+            .resolve(TargetServer.ADMIN_KUBECONFIG);
     try {
       call.out().print(Files.readString(file));
       call.out().flush();
