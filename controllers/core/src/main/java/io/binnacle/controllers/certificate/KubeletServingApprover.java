@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import java.time.InstantSource;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
@@ -38,6 +39,7 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
   private final TypedInformer<Node> nodes;
   private final KubeletServingPolicy policy;
   private final PinMigration migration;
+  private final InstantSource clock;
 
   public KubeletServingApprover(KubeletServingSettings settings, PluginContext context) {
     this.csrs = TypedInformer.of(context, CertificateSigningRequest.TYPE);
@@ -46,6 +48,7 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
     this.nodes = TypedInformer.of(context, Node.TYPE);
     AddressOwnerLookup owners = new AddressOwnerLookup(context, settings.serverAddresses());
     this.policy = new KubeletServingPolicy(owners, settings);
+    this.clock = context.clock();
     this.migration = new PinMigration(owners, settings);
   }
 
@@ -66,6 +69,12 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
                         || before.map(HostNames::ofNode).equals(after.map(HostNames::ofNode))
                     ? List.of()
                     : pendingRequestsOf(after.get().name())),
+        Triggers.onChange(
+            Node.TYPE,
+            (before, after) ->
+                before.filter(PinnedHosts::awaitsCloud).isPresent()
+                    ? after.map(node -> List.of(PinnedHosts.key(node.name()))).orElse(List.of())
+                    : List.of()),
         Triggers.of(ConfigMap.TYPE, this::affectedBy));
   }
 
@@ -76,7 +85,10 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
           .toList();
     }
     return PinnedHosts.of(configMap)
-        .map(pinned -> pendingRequestsOf(pinned.node()))
+        .map(
+            pinned ->
+                Stream.concat(Stream.of(configMap.key()), pendingRequestsOf(pinned.node()).stream())
+                    .toList())
         .orElse(List.of());
   }
 
@@ -103,6 +115,11 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
       }
       return new Result.Done();
     }
+    Optional<ConfigMap> pinned = configMaps.get(key);
+    if (pinned.isPresent()) {
+      limitGrowth(pinned.get(), client);
+      return new Result.Done();
+    }
     Optional<CertificateSigningRequest> found =
         csrs.get(key).filter(KubeletServingApprover::isPending);
     if (found.isEmpty()) {
@@ -116,7 +133,25 @@ public final class KubeletServingApprover implements TypedController, RoleOwner 
         yield new Result.Again(RETRY_DELAY);
       }
       case KubeletServingPolicy.Approval(Optional<ConfigMap> pin) -> approve(csr, pin, client);
+      case KubeletServingPolicy.Growth(String node, List<String> hosts) -> {
+        Optional<ConfigMap> pin = configMaps.get(PinnedHosts.key(node));
+        if (pin.isEmpty()) {
+          yield new Result.Again(RETRY_DELAY);
+        }
+        client.update(PinnedHosts.withAdded(pin.get(), hosts));
+        yield approve(csr, Optional.empty(), client);
+      }
     };
+  }
+
+  private void limitGrowth(ConfigMap pin, TypedClient client) throws SpiException {
+    Optional<Node> node =
+        PinnedHosts.of(pin)
+            .filter(PinnedHosts::hasNoDeadline)
+            .flatMap(hosts -> nodes.get(new ObjectKey("", hosts.node())));
+    if (node.isPresent() && !PinnedHosts.awaitsCloud(node.get())) {
+      client.update(PinnedHosts.withDeadline(pin, clock.instant()));
+    }
   }
 
   /// Of two first requests of a Node, only one can create the ConfigMap. The other one is retried.

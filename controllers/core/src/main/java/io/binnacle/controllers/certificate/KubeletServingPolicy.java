@@ -23,15 +23,13 @@ import java.util.Set;
 ///
 /// A Node's first certificate may have the hosts that pass all [HostChecks], which then become its
 /// [PinnedHosts]. Later ones may have only those, so a node that is compromised after it has joined
-/// cannot claim another host.
+/// cannot claim another host. Only while its cloud initializes a Node can the pin grow, by hosts
+/// that pass all checks.
 final class KubeletServingPolicy {
   static final String USER_PREFIX = "system:node:";
 
   private static final Set<String> SUBJECT_ATTRIBUTES =
       Set.of(DistinguishedName.COMMON_NAME, DistinguishedName.ORGANIZATION);
-
-  /// Until it is removed, the cloud may add addresses to a Node.
-  private static final String UNINITIALIZED = "node.cloudprovider.kubernetes.io/uninitialized";
 
   private final Cluster cluster;
   private final KubeletServingSettings settings;
@@ -47,6 +45,9 @@ final class KubeletServingPolicy {
 
   /// @param pin the ConfigMap to create before the approval
   record Approval(Optional<ConfigMap> pin) implements Verdict {}
+
+  /// An approval that first adds hosts to the Node's pin.
+  record Growth(String node, List<String> hosts) implements Verdict {}
 
   record Objection(String reason) implements Verdict {}
 
@@ -95,7 +96,7 @@ final class KubeletServingPolicy {
     String nodeName = user.substring(USER_PREFIX.length());
     Optional<Node> node = cluster.node(nodeName);
     return node.isPresent()
-        ? decide(node.get(), content.alternativeNames())
+        ? decide(node.get(), content.alternativeNames(), csr)
         : new Objection("the Node " + nodeName + " does not exist");
   }
 
@@ -106,7 +107,8 @@ final class KubeletServingPolicy {
         : Optional.of("the subject is not O=system:nodes, CN=" + user);
   }
 
-  private Verdict decide(Node node, List<SubjectAltName> names) throws SpiException {
+  private Verdict decide(Node node, List<SubjectAltName> names, CertificateSigningRequest csr)
+      throws SpiException {
     Optional<PinnedHosts> pinned = cluster.pinnedHosts(node.name());
     if (pinned.filter(hosts -> hosts.areOutdatedBy(node)).isPresent()) {
       return new Objection(
@@ -115,14 +117,10 @@ final class KubeletServingPolicy {
     if (!PinnedHosts.arePossibleFor(node)) {
       return new Objection("the name of the Node is too long to pin its hosts");
     }
-    Check check =
-        pinned.isPresent()
-            ? HostChecks.all(checks.possible(), isAmong(pinned.get()))
-            : HostChecks.all(
-                checks.possible(),
-                checks.unclaimed(),
-                checks.unusedByWorkloads(),
-                checks.allowed());
+    Check first =
+        HostChecks.all(
+            checks.possible(), checks.unclaimed(), checks.unusedByWorkloads(), checks.allowed());
+    Check check = pinned.map(pin -> later(pin, first, csr)).orElse(first);
     Set<String> serverHosts = cluster.serverHosts();
     List<String> hosts = new ArrayList<>();
     for (SubjectAltName name : names) {
@@ -135,10 +133,19 @@ final class KubeletServingPolicy {
       }
       hosts.add(host);
     }
-    boolean pins =
-        pinned.isEmpty()
-            && !node.spec().taints().anyMatch(taint -> taint.key().equals(UNINITIALIZED));
-    return new Approval(pins ? Optional.of(PinnedHosts.configMap(node, hosts)) : Optional.empty());
+    if (pinned.isEmpty()) {
+      return new Approval(Optional.of(PinnedHosts.configMap(node, hosts)));
+    }
+    hosts.removeAll(pinned.get().hosts());
+    return hosts.isEmpty() ? new Approval(Optional.empty()) : new Growth(node.name(), hosts);
+  }
+
+  private Check later(PinnedHosts pinned, Check first, CertificateSigningRequest csr) {
+    boolean isOpen =
+        csr.metadata().creationTimestamp().filter(pinned.openUntil()::isAfter).isPresent();
+    Check known = HostChecks.all(checks.possible(), isAmong(pinned));
+    return claim ->
+        (isOpen && !pinned.hosts().contains(claim.host()) ? first : known).objection(claim);
   }
 
   private static Check isAmong(PinnedHosts pinned) {

@@ -28,7 +28,7 @@
   rules:
   - apiGroups: [""]
     resources: [configmaps]
-    verbs: [create]
+    verbs: [create, update]
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [binnacle-serving-allow-list]

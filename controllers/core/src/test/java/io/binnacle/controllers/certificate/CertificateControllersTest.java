@@ -326,7 +326,7 @@ class CertificateControllersTest {
   }
 
   @Test
-  void aNodeIsNotPinnedBeforeItsCloudHasInitializedIt() throws Exception {
+  void aPinGrowsOnlyUntilShortlyAfterTheCloudHasInitializedTheNode() throws Exception {
     var _ =
         cluster.create(
             Node.TYPE.resource(),
@@ -339,7 +339,29 @@ class CertificateControllersTest {
     createAsNode("booting", "early", "DNS=booting");
 
     assertThat(isSigned("early")).isTrue();
-    assertThat(findInKubeSystem("serving-hosts.booting")).isEmpty();
+    assertThat(pinOfBooting("hosts")).contains("booting");
+
+    cluster.writeAs("cloud", "PATCH", "/api/v1/nodes/booting", "spec: {taints: null}");
+    report("booting", "InternalIP", "10.0.7.1");
+    createAsNode("booting", "initialized", "IP=10.0.7.1");
+
+    assertThat(isSigned("initialized")).isTrue();
+    assertThat(pinOfBooting("hosts")).contains("booting,10.0.7.1");
+    assertThat(pinOfBooting("open-until").map(Instant::parse)).isPresent();
+
+    cluster.writeAs(
+        "test",
+        "PATCH",
+        "/api/v1/namespaces/kube-system/configmaps/serving-hosts.booting",
+        "data: {open-until: '2000-01-01T00:00:00Z'}");
+    report("booting", "InternalIP", "10.0.7.2");
+    createAsNode("booting", "late", "IP=10.0.7.2");
+
+    assertThat(isSigned("late")).isFalse();
+  }
+
+  private static Optional<String> pinOfBooting(String key) throws Exception {
+    return findInKubeSystem("serving-hosts.booting").flatMap(pin -> pin.text("data", key));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.patch.MergePatch;
@@ -237,7 +238,8 @@ class KubeletServingPolicyTest {
         new PinnedHosts(
             "n1",
             Set.of("203.0.113.7", "10.0.0.2", "10.0.0.50", "10.0.0.100"),
-            owner.isEmpty() ? List.of() : List.of(owner));
+            owner.isEmpty() ? List.of() : List.of(owner),
+            Instant.MIN);
     FakeCluster cluster =
         new FakeCluster(List.of(name.substring("IP=".length())), LATER).withPinned(pinned);
 
