@@ -75,6 +75,7 @@ public final class StoreLoader {
     version.proposeIfNew();
     if (!options.ephemeral()) {
       ControllersCheck.run(storage.store(), options.controllers());
+      ImportedKubeletsCheck.run(storage.store(), options.kubelets(), options.controllers());
     }
     if (options.controllers().realNodesSource().isEmpty()) {
       DumpPermit.grantIfNew(storage.store(), options.manifests());
