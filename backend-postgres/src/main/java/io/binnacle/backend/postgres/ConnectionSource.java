@@ -184,7 +184,11 @@ final class ConnectionSource extends PGSimpleDataSource {
   /// Whether the driver has a CA or a client certificate. Otherwise it would not use Java's CAs.
   private static boolean hasTlsFiles(String url) {
     return url.matches(".*[?&]ssl(rootcert|cert|key|factory)=.*")
-        || Files.exists(Path.of(System.getProperty("user.home", ""), ".postgresql", "root.crt"));
+        || Stream.of("root.crt", "postgresql.crt")
+            .anyMatch(
+                name ->
+                    Files.exists(
+                        Path.of(System.getProperty("user.home", ""), ".postgresql", name)));
   }
 
   /// Returns what to do about a failure to connect that the default `sslmode` may have caused.

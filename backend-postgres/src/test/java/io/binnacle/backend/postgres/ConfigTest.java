@@ -3,6 +3,10 @@ package io.binnacle.backend.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.FileNotFoundException;
+import java.sql.SQLException;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -112,5 +116,23 @@ class ConfigTest {
         new ConnectionSource(config("jdbc:postgresql://" + address, Optional.empty()));
     assertThat(source.getSslMode()).isEqualTo(mode);
     assertThat(source.getSslfactory()).endsWith(factory);
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_PROPERTIES)
+  void theDefaultClientCertificateIsStillSent(@TempDir Path home) throws Exception {
+    Files.createFile(Files.createDirectory(home.resolve(".postgresql")).resolve("postgresql.crt"));
+    String before = System.setProperty("user.home", home.toString());
+    try {
+      var source = new ConnectionSource(config("jdbc:postgresql://db/b", Optional.empty()));
+      var noCa =
+          new SQLException(
+              "Could not open SSL root certificate file", "08006", new FileNotFoundException());
+
+      assertThat(source.getSslfactory()).endsWith("LibPQFactory");
+      assertThat(source.adviceFor(noCa)).contains("sslrootcert=FILE");
+    } finally {
+      System.setProperty("user.home", before);
+    }
   }
 }
