@@ -25,11 +25,7 @@ public final class RevisionBump {
   static final long MIN_AFTER_LOSS = 1_000_000;
 
   public static final Parameter PARAMETER =
-      Parameter.flag(
-          FLAG,
-          "N",
-          "Amount to add to the revision. By default, the clock decides, so that no resource version"
-              + " is used twice and all watches relist.");
+      Parameter.flag(FLAG, "N", "Amount to add to the revision, instead of using the clock.");
 
   private final OptionalLong specified;
   private final Clock clock;

@@ -119,7 +119,8 @@ class ManifestsTest {
   void aClusterThatHasDataRejectsADump() throws Exception {
     start(Files.writeString(folder.resolve("app.yaml"), configMap("a", "b"))).close();
 
-    assertThatThrownBy(() -> start(dump())).hasMessageContaining("only into a new cluster");
+    Path dump = Files.copy(dump(), folder.resolve("dump.yaml"));
+    assertThatThrownBy(() -> start(dump)).hasMessageContaining("only into a new cluster");
 
     try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
       assertThat(get(server, "/api/v1/nodes").objects("items")).hasSize(1);
