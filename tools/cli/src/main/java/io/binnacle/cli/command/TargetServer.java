@@ -105,6 +105,7 @@ public final class TargetServer {
   /// Returns [#dataDirectory] for a command that cannot do without it.
   public static Path requireDataDirectory(
       Configuration configuration, CommandEnvironment environment) throws SpiException {
+    NamedClusters.rejectNameFlag(configuration, environment);
     return dataDirectory(configuration, environment)
         .orElseThrow(
             () ->

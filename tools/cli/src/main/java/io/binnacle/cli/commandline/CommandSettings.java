@@ -34,7 +34,7 @@ record CommandSettings(Set<Setting<?>> listed) {
       allExcept(
           Setting.EPHEMERAL, Setting.DEFAULT_CONTROLLERS, Setting.KUBECONFIG, Setting.CONTEXT);
 
-  /// For commands that send requests to a server.
+  /// For commands that send requests to a server, or use its keys.
   static final CommandSettings CLIENT = of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT);
 
   /// For the command that checks a running server or a stopped one's files.
@@ -82,9 +82,6 @@ record CommandSettings(Set<Setting<?>> listed) {
 
   /// For commands that need no setting.
   static final CommandSettings NONE = of();
-
-  /// For commands that read files of the data directory.
-  static final CommandSettings FILES = of(Setting.DATA_DIR);
 
   /// For the command that lists plugins: the settings that enable extensions.
   static final CommandSettings PLUGINS =

@@ -22,7 +22,7 @@ final class CredentialCommandTable {
         command(
                 "kubeconfig",
                 "Print the admin kubeconfig, or create a kubeconfig for a user.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 KubeconfigCommand::run)
             .withExample("Print the admin kubeconfig", "binnacle kubeconfig")
             .withExample(
@@ -77,27 +77,27 @@ final class CredentialCommandTable {
         command(
                 "list",
                 "List the certificates with their subject, expiry date and days left.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 CertsCommands::list)
             .withExample("Check when the certificates expire", "binnacle certs list"),
         command(
                 "renew",
                 "Renew all certificates except the CAs. A running server reloads them.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 CertsCommands::renew)
             .withExample("Renew the certificates", "binnacle certs renew"),
         command(
                 "renew-ca",
                 "Renew the CAs that have expired, expire within 30 days or are not valid yet. They"
                     + " keep their keys, and no server has to run.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 CertsCommands::renewCas)
             .withExample("Repair CAs from a wrong clock", "binnacle certs renew-ca"),
         command(
                 "create",
                 "Create the missing files of a stopped server's shared keys. Use it only if no"
                     + " other server and no backup has them: a new key invalidates credentials.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 CertsCommands::create,
                 CertsCommands.KEY_NAMES)
             .withExample(
@@ -106,7 +106,7 @@ final class CredentialCommandTable {
                 "etcd-client",
                 "Create a client certificate and key for the etcd API. The certificate cannot"
                     + " be revoked and is not renewed.",
-                CommandSettings.FILES,
+                CommandSettings.CLIENT,
                 EtcdClientCertificateCommand::run,
                 EtcdClientCertificateCommand.PARAMETERS)
             .withExample(

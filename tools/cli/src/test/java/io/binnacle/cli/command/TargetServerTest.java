@@ -66,8 +66,10 @@ class TargetServerTest {
           ui --context binnacle-staging | "to-named"
           status --context ../clusters/staging | is neither a context nor a named cluster
           status --context= | --context: must not be empty
-          kubeconfig --context staging | --context: has no effect here
-          certs renew --kubeconfig prod | --kubeconfig: has no effect here
+          certs renew --context staging | clusters/staging/data
+          certs renew --context other | --context: selects a cluster whose data directory is unknown
+          restore f --context staging | --context: has no effect here
+          restore f --kubeconfig prod | --kubeconfig: has no effect here
           cluster stop --context staging | select the cluster with --name
           kubeconfig --name staging | --name: does not select a cluster here
           """)
