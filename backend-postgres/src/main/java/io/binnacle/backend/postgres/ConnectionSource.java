@@ -1,11 +1,10 @@
 package io.binnacle.backend.postgres;
 
-import java.net.UnknownHostException;
-import java.io.InterruptedIOException;
-import java.net.SocketException;
-import org.postgresql.ssl.DefaultJavaSSLFactory;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.ssl.DefaultJavaSSLFactory;
 
 /// Opens connections to the configured database, with the settings that the store depends on.
 /// Thread-safe.

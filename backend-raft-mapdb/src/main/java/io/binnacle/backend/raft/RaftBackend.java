@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft;
 
-import java.util.ArrayList;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberIo;
 import io.binnacle.backend.raft.peer.MemberMeters;
@@ -27,6 +26,7 @@ import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft;
 
-import io.binnacle.spi.storage.StorageProblem;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +23,7 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.binnacle.controllers;
 
-import io.binnacle.kinds.simulation.SimulatedAddresses;
-import io.binnacle.controllers.simulation.SimulationCleanupController;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.controllers.autoscaler.HpaController;
 import io.binnacle.controllers.autoscaler.HpaSettings;
@@ -49,6 +47,7 @@ import io.binnacle.controllers.serviceaccount.DefaultAccountController;
 import io.binnacle.controllers.serviceaccount.LegacyTokenCleaner;
 import io.binnacle.controllers.serviceaccount.TokenControllerFactory;
 import io.binnacle.controllers.serviceaccount.TokenSettings;
+import io.binnacle.controllers.simulation.SimulationCleanupController;
 import io.binnacle.controllers.statefulset.StatefulSetController;
 import io.binnacle.controllers.storagemigration.StorageVersionMigrator;
 import io.binnacle.controllers.tainteviction.DeviceTaintEvictionController;
@@ -62,6 +61,7 @@ import io.binnacle.controllers.volumeprotection.PvcProtectionController;
 import io.binnacle.controllers.volumeprotection.VolumeAttributesClassProtectionController;
 import io.binnacle.controllers.volumeprotection.VolumeProtectionController;
 import io.binnacle.kinds.pod.PodGroup;
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.views.certificates.v1.ClusterTrustBundle;

@@ -1,6 +1,5 @@
 package io.binnacle.distribution.jar;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
@@ -10,6 +9,7 @@ import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

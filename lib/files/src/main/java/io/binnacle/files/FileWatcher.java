@@ -1,13 +1,13 @@
 package io.binnacle.files;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.binnacle.spi.FileLoader;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;

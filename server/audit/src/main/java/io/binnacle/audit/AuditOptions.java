@@ -1,8 +1,8 @@
 package io.binnacle.audit;
 
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.binnacle.server;
 
-import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.aggregation.ApiAggregator;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -59,6 +58,7 @@ import io.binnacle.server.storage.GatedStore;
 import io.binnacle.server.storage.StorageComponents;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
+import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.tls.ClientCertificates;
 import java.net.URI;
 import java.time.Clock;

@@ -1,6 +1,5 @@
 package io.binnacle.server;
 
-import io.binnacle.server.pki.FrontProxyCheck;
 import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
@@ -13,6 +12,7 @@ import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.extension.UnstartedPeerNetwork;
 import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.pki.FrontProxyCheck;
 import io.binnacle.server.pki.ServerCertificates;
 import io.binnacle.server.request.Tracing;
 import io.binnacle.server.runtime.HostProcess;

@@ -1,11 +1,11 @@
 package io.binnacle.server;
 
-import io.binnacle.cluster.release.ControllersMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterFeatures;
+import io.binnacle.cluster.release.ControllersMarker;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.spi.storage.Commit;

@@ -1,15 +1,15 @@
 package io.binnacle.manifests;
 
-import io.binnacle.spi.storage.Deadline;
-import io.binnacle.spi.storage.Commit;
+import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.spi.storage.Change;
+import io.binnacle.spi.storage.Commit;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.Bytes;
 import java.util.List;
-import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.store.InternalKeys;
 
 /// Permits exported objects to be loaded, from the creation of a cluster until its first start has
 /// loaded all manifests. Loading them skips admission, invents Nodes and removes conversion

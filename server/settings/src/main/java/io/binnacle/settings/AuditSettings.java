@@ -1,6 +1,5 @@
 package io.binnacle.settings;
 
-import java.util.stream.Stream;
 import static io.binnacle.settings.Setting.flag;
 import static io.binnacle.settings.SettingType.DURATION;
 import static io.binnacle.settings.SettingType.FILE;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The settings of the audit log: the flags of kube-apiserver, and the sinks of plugins.
 public final class AuditSettings {

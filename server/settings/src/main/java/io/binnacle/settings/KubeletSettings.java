@@ -1,8 +1,8 @@
 package io.binnacle.settings;
 
-import static io.binnacle.settings.SettingType.OFF;
 import static io.binnacle.settings.Setting.flag;
 import static io.binnacle.settings.SettingType.FILE;
+import static io.binnacle.settings.SettingType.OFF;
 import static io.binnacle.settings.SettingType.list;
 
 import io.binnacle.kernel.plugin.ConfigurationException;

@@ -1,13 +1,13 @@
 package io.binnacle.settings;
 
-import io.binnacle.kernel.plugin.ConfigurationException;
-import java.util.function.Predicate;
 import io.binnacle.apimachinery.name.Suggestion;
+import io.binnacle.kernel.plugin.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Finds environment variables that look like misspelled settings. Only an obvious typo is an

@@ -1,15 +1,15 @@
 package io.binnacle.cli;
 
-import io.binnacle.cli.command.CommandRun;
-import io.binnacle.testing.Polling;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.cli.command.CommandRun;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

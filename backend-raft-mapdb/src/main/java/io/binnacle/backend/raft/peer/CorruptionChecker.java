@@ -1,10 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.spi.storage.StorageProblem;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.call.CallKind;
@@ -13,12 +8,17 @@ import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.threads.PeriodicTasks;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;

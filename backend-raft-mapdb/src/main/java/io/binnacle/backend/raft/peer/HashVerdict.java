@@ -1,13 +1,13 @@
 package io.binnacle.backend.raft.peer;
 
-import java.util.TreeSet;
-import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.storage.StorageProblem;
+import io.binnacle.spi.value.Bytes;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 

@@ -2,8 +2,8 @@ package io.binnacle.backend.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.storage.StorageProblem;
+import io.binnacle.spi.value.Bytes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

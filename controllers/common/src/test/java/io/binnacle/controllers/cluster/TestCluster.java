@@ -1,6 +1,5 @@
 package io.binnacle.controllers.cluster;
 
-import io.binnacle.kernel.exchange.Query;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
@@ -8,6 +7,7 @@ import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.time.ControlledTime;
+import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;

@@ -1,15 +1,15 @@
 package io.binnacle.controllers.certificate;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.apimachinery.name.NameRules;
-import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.address.Cidr;
+import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.apimachinery.name.NameRules;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.core.v1.Node;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The reasons why a Node may not have a DNS name or IP address in its serving certificate.
 ///

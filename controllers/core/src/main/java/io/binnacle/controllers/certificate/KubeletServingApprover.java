@@ -1,7 +1,5 @@
 package io.binnacle.controllers.certificate;
 
-import java.time.InstantSource;
-import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.PluginContext;
@@ -17,8 +15,10 @@ import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedController;
 import io.binnacle.views.client.TypedInformer;
+import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,20 +1,20 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.HostChecks.Claim;
-import io.binnacle.controllers.certificate.HostChecks.Check;
-import java.util.ArrayList;
-import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.controllers.certificate.HostChecks.Check;
+import io.binnacle.controllers.certificate.HostChecks.Claim;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.x509.Csr;
 import io.binnacle.x509.DistinguishedName;
 import io.binnacle.x509.SubjectAltName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

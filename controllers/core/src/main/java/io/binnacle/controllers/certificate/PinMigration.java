@@ -1,16 +1,16 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.controllers.certificate.HostChecks.Claim;
-import io.binnacle.controllers.certificate.HostChecks.Check;
-import java.util.Set;
-import java.util.List;
-import io.binnacle.spi.SpiException;
-import io.binnacle.views.client.TypedClient;
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.apimachinery.address.IpAddress;
+import io.binnacle.controllers.certificate.HostChecks.Check;
+import io.binnacle.controllers.certificate.HostChecks.Claim;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
+import java.util.List;
+import java.util.Set;
 
 /// Pins the hosts of the Nodes that joined under releases 0.4.0 to 0.6.0: those of their reported
 /// hosts that these releases approved. It runs while their marker exists, and then deletes it.

@@ -1,22 +1,22 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.spi.value.Value;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import io.binnacle.views.meta.v1.ObjectMeta;
-import io.binnacle.views.meta.v1.OwnerReference;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import io.binnacle.views.meta.v1.OwnerReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The DNS names and IP addresses for which a Node gets serving certificates. They are in a
 /// ConfigMap, because a kubelet can change its Node, and so can the network plugins on its machine.

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.kubeadm;
 
-import io.binnacle.views.client.TypedClient;
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
@@ -13,6 +12,7 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.client.TypedClient;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,18 +1,18 @@
 package io.binnacle.controllers.kubeadm;
 
-import java.util.Optional;
-import java.util.List;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.views.client.TypedClient;
-import io.binnacle.views.client.Triggers;
-import io.binnacle.spi.controller.ChangeTrigger;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.controllers.common.manifest.Manifest;
-import io.binnacle.views.meta.v1.Condition;
+import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.apps.v1.DaemonSet;
 import io.binnacle.views.apps.v1.Deployment;
+import io.binnacle.views.client.Triggers;
+import io.binnacle.views.client.TypedClient;
+import io.binnacle.views.meta.v1.Condition;
+import java.util.List;
+import java.util.Optional;
 
 /// Makes a new image of kube-proxy wait for the rollout of CoreDNS. A node whose kube-proxy
 /// restarts keeps sending DNS requests to the CoreDNS pods that stop meanwhile.

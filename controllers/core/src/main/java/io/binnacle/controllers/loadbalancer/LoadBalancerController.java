@@ -1,12 +1,13 @@
 package io.binnacle.controllers.loadbalancer;
 
-import io.binnacle.controllers.common.service.AddressPool;
-import io.binnacle.controllers.common.service.LoadBalancers;
-import io.binnacle.kinds.simulation.SimulatedAddresses;
-import io.binnacle.kinds.node.HollowNodes;
 import static io.binnacle.controllers.common.service.LoadBalancers.FINALIZER;
+
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.node.RealNodes;
+import io.binnacle.controllers.common.service.AddressPool;
+import io.binnacle.controllers.common.service.LoadBalancers;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

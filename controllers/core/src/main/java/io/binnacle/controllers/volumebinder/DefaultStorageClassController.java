@@ -1,11 +1,10 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.kinds.volume.StorageClasses;
-import io.binnacle.views.core.v1.Node;
-import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
@@ -14,6 +13,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedClient;
 import io.binnacle.views.client.TypedController;
 import io.binnacle.views.core.v1.ConfigMap;
+import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.storage.v1.StorageClass;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.kinds.simulation.SimulatedVolumes;
+import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.NodeSelectorRequirement;
 import io.binnacle.views.core.v1.PersistentVolume;

@@ -1,11 +1,11 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.StorageClasses;
-import io.binnacle.controllers.common.node.RealNodes;
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
+import io.binnacle.controllers.common.node.RealNodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.kinds.pod.Pods;
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.model.ObjectKey;

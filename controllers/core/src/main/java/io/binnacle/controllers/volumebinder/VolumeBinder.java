@@ -1,9 +1,9 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.controllers.common.claim.VolumeBindings;
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.MigratedPlugin;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;

@@ -1,7 +1,7 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.controllers.common.claim.VolumeBindings;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;

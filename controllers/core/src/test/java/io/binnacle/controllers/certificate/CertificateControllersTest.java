@@ -1,6 +1,5 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.views.core.v1.ConfigMap;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
+import io.binnacle.views.core.v1.ConfigMap;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.meta.v1.Condition;
 import java.io.ByteArrayInputStream;

@@ -4,7 +4,6 @@ import static io.binnacle.controllers.cluster.TestCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Instant;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.patch.MergePatch;
@@ -16,6 +15,7 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Service;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -1,23 +1,24 @@
 package io.binnacle.controllers.kubeadm;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import java.util.Map;
-import java.nio.file.Path;
-import io.binnacle.spi.value.ObjectValue;
+import static io.binnacle.controllers.cluster.TestCluster.call;
+import static io.binnacle.controllers.cluster.TestCluster.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.Patch;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.apps.v1.DaemonSet;
 import io.binnacle.views.apps.v1.Deployment;
-import io.binnacle.controllers.cluster.TestCluster;
-import static io.binnacle.controllers.cluster.TestCluster.parse;
-import static io.binnacle.controllers.cluster.TestCluster.call;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RolloutOrderTest {
   private static final GroupVersionResource DAEMON_SETS = DaemonSet.TYPE.resource();

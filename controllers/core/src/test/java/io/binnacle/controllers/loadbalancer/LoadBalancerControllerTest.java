@@ -4,9 +4,9 @@ import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.service.AddressPool;
 import io.binnacle.controllers.common.service.LoadBalancers;
-import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;

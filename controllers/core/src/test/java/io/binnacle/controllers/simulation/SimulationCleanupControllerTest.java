@@ -1,21 +1,22 @@
 package io.binnacle.controllers.simulation;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.nio.file.Path;
-import io.binnacle.kinds.volume.StorageClasses;
-import io.binnacle.kinds.simulation.SimulatedVolumes;
-import io.binnacle.controllers.common.service.LoadBalancers;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.controllers.cluster.TestCluster;
-import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.controllers.common.service.LoadBalancers;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.views.storage.v1.StorageClass;
-import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.Service;
-import io.binnacle.views.core.v1.Node;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.views.storage.v1.StorageClass;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SimulationCleanupControllerTest {
   private static final String CLEANUP = "simulation-cleanup-controller";

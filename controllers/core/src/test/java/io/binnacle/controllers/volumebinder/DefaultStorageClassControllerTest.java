@@ -1,9 +1,9 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.kinds.volume.StorageClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
+import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;

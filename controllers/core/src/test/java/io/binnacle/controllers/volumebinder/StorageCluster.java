@@ -1,6 +1,5 @@
 package io.binnacle.controllers.volumebinder;
 
-import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.storage.v1.StorageClass;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A cluster whose claims and volumes are bound, for the tests of that.

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.volumebinder;
 
-import io.binnacle.controllers.cluster.TestCluster;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;

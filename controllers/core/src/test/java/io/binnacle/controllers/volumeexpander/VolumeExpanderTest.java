@@ -1,14 +1,14 @@
 package io.binnacle.controllers.volumeexpander;
 
-import io.binnacle.spi.value.ObjectValue;
-import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode;
 
-import java.nio.file.Path;
 import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.ReconcileLimiter;
@@ -36,6 +35,7 @@ import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.Secret;
 import io.binnacle.views.meta.v1.DeleteOptions;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

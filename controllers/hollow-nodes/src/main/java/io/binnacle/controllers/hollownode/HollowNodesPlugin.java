@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.controllers.common.BuiltInController;
 import io.binnacle.controllers.hollownode.ingress.HollowIngressController;
 import io.binnacle.controllers.hollownode.metrics.MetricsApi;
 import io.binnacle.controllers.hollownode.metrics.MetricsReaderRole;
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.api.ApiFactory;
 import io.binnacle.spi.controller.ControllerFactory;

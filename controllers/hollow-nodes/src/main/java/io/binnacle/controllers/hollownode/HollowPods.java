@@ -1,6 +1,5 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.hollownode.kubelet.HollowCluster;
@@ -8,6 +7,7 @@ import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.reference.Reference;
 import io.binnacle.controllers.hollownode.reference.ReferencedObjects;
 import io.binnacle.controllers.hollownode.reference.WaitingPods;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;

@@ -1,17 +1,17 @@
 package io.binnacle.controllers.hollownode;
 
-import java.util.Optional;
-import java.nio.file.Path;
 import io.binnacle.controllers.hollownode.https.HttpsServer;
 import io.binnacle.controllers.hollownode.https.HttpsServer.TlsSource;
 import io.binnacle.controllers.hollownode.https.RequestHandler;
 import io.binnacle.controllers.hollownode.tls.ServingTls;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// The ports of the kubelet of all hollow nodes. Requests for a node's metrics do not name the
 /// node, so each of the first nodes has a port of its own. Thread-safe.

@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode;
 
-import io.binnacle.kinds.node.HollowNodes;
 import static io.binnacle.kinds.pod.Taint.NO_EXECUTE;
 import static io.binnacle.kinds.pod.Taint.NO_SCHEDULE;
 
 import io.binnacle.controllers.common.node.Nodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.model.Quantity;

@@ -1,11 +1,12 @@
 package io.binnacle.controllers.hollownode;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.nio.file.Path;
-import io.binnacle.controllers.cluster.TestCluster;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.controllers.cluster.TestCluster;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class HollowNodesFactoryTest {
   @Test

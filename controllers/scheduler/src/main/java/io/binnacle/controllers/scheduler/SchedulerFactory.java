@@ -1,6 +1,5 @@
 package io.binnacle.controllers.scheduler;
 
-import java.util.List;
 import io.binnacle.controllers.scheduler.configuration.Profiles;
 import io.binnacle.controllers.scheduler.configuration.SchedulerConfigurationFile;
 import io.binnacle.controllers.scheduler.configuration.SchedulerExtensionServices;
@@ -14,6 +13,7 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,15 +1,15 @@
 package io.binnacle.controllers.scheduler;
 
-import io.binnacle.spi.value.ObjectValue;
-import java.util.Map;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static io.binnacle.controllers.scheduler.SchedulingCluster.NOT_HELPFUL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,7 @@
 package io.binnacle.kinds.node;
 
-import io.binnacle.views.core.v1.Node;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.core.v1.Node;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

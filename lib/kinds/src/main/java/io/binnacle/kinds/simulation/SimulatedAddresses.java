@@ -1,9 +1,9 @@
 package io.binnacle.kinds.simulation;
 
-import io.binnacle.views.ApiObject;
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.views.ApiObject;
 import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.networking.v1.Ingress;
 
 /// Tells the simulated addresses of Services and Ingresses from real ones, by the field manager
 /// that wrote them.

@@ -1,14 +1,14 @@
 package io.binnacle.kinds.simulation;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import io.binnacle.views.core.v1.VolumeNodeAffinity;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.views.core.v1.NodeSelector;
 import io.binnacle.views.core.v1.NodeSelectorRequirement;
 import io.binnacle.views.core.v1.NodeSelectorTerm;
-import io.binnacle.views.core.v1.NodeSelector;
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.views.core.v1.PersistentVolume;
+import io.binnacle.views.core.v1.VolumeNodeAffinity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /// Volumes for pods on hollow nodes: objects like any other volume, but no storage.
 public final class SimulatedVolumes {

@@ -1,7 +1,7 @@
 package io.binnacle.kinds.volume;
 
-import java.util.Optional;
 import io.binnacle.views.storage.v1.StorageClass;
+import java.util.Optional;
 
 /// The annotations that make a StorageClass the default.
 public final class StorageClasses {

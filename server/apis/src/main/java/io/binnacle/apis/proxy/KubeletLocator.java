@@ -1,10 +1,10 @@
 package io.binnacle.apis.proxy;
 
-import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.clients.http.Destination;
 import io.binnacle.kernel.operation.RequestTarget;
+import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;

@@ -1,9 +1,9 @@
 package io.binnacle.clients.http;
 
-import java.security.cert.CertificateException;
-import java.io.IOException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import java.io.IOException;
+import java.security.cert.CertificateException;
 
 /// A backend, such as a kubelet, a pod or a webhook, could not be reached, or its response is not
 /// valid HTTP. The message has Go's wording.

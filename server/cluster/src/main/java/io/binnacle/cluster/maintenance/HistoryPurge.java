@@ -1,6 +1,5 @@
 package io.binnacle.cluster.maintenance;
 
-import java.nio.file.Path;
 import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.Consistency;
@@ -10,6 +9,7 @@ import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.binnacle.cluster.migration;
 
-import java.util.Map;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.kernel.registry.StorageKeys;
@@ -8,6 +7,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What the objects of a cluster tell about the flags of its programs.

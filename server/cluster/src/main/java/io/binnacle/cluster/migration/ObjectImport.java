@@ -1,6 +1,5 @@
 package io.binnacle.cluster.migration;
 
-import io.binnacle.cluster.release.ControllersMarker;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.FieldError;
@@ -11,6 +10,7 @@ import io.binnacle.apis.allocation.Allocation;
 import io.binnacle.apis.allocation.AllocationObjects;
 import io.binnacle.apis.allocation.ServiceAllocations;
 import io.binnacle.cluster.migration.UpstreamDecoder.BuiltInObject;
+import io.binnacle.cluster.release.ControllersMarker;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.catalog.ResourceCatalog;

@@ -1,12 +1,12 @@
 package io.binnacle.cluster.release;
 
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.storage.StorageException;
-import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.spi.storage.Entry;
-import io.binnacle.spi.storage.Condition;
 import io.binnacle.cluster.store.InternalKeys;
+import io.binnacle.spi.storage.Condition;
+import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.value.Bytes;
 
 /// Marks a store whose objects are meant for the built-in controllers. Every cluster gets the
 /// marker before its first object, except those that release 0.1.0 or `--ephemeral` created.

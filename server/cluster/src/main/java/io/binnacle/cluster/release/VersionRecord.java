@@ -1,8 +1,8 @@
 package io.binnacle.cluster.release;
 
-import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;

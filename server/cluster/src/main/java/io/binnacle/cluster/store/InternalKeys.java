@@ -1,14 +1,14 @@
 package io.binnacle.cluster.store;
 
-import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.KeyRange;
-import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.json.Json;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.KeyRange;
+import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;

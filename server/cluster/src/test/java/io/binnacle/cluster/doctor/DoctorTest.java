@@ -1,7 +1,5 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.spi.storage.StorageProblem;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
@@ -9,8 +7,10 @@ import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.tck.storage.ReferenceStore;
 import io.binnacle.testing.Polling;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

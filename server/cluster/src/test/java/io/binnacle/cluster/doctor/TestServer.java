@@ -1,6 +1,5 @@
 package io.binnacle.cluster.doctor;
 
-import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
@@ -8,6 +7,7 @@ import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.tls.HandClock;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.binnacle.cluster.maintenance;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cluster.maintenance.HistoryPurge.Progress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class HistoryPurgeTest {
   private final FakeBackend withoutPurge = new FakeBackend();

@@ -1,9 +1,5 @@
 package io.binnacle.server.bootstrap;
 
-import io.binnacle.tls.Pki;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.GroupVersionResource;
-import java.util.ArrayList;
 import io.binnacle.aggregation.BuiltInApiServices;
 import io.binnacle.apis.bootstrap.LegacyTokenTracking;
 import io.binnacle.apis.bootstrap.ObjectReconciler;
@@ -32,7 +28,11 @@ import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.tls.Pki;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

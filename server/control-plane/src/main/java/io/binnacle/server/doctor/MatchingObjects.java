@@ -1,13 +1,13 @@
 package io.binnacle.server.doctor;
 
-import java.util.function.Supplier;
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.List;
-import java.util.LinkedHashSet;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Finds the objects of a resource that meet a condition. The checks run every few seconds, so each
 /// search parses only the objects that have changed since the last one. Thread-safe.

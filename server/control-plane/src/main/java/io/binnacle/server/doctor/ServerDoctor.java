@@ -1,12 +1,10 @@
 package io.binnacle.server.doctor;
 
-import io.binnacle.cluster.doctor.FileChecks;
-import io.binnacle.files.FileWatcher;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.clients.egress.EgressSelector;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.DoctorMonitor;
+import io.binnacle.cluster.doctor.FileChecks;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.cluster.doctor.LocalServer;
 import io.binnacle.cluster.doctor.Reporter;
@@ -14,7 +12,9 @@ import io.binnacle.cluster.doctor.SharedSettings;
 import io.binnacle.cluster.doctor.Survey;
 import io.binnacle.customresources.conversion.FailingConversions;
 import io.binnacle.encryption.Encryption;
+import io.binnacle.files.FileWatcher;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginProblem;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;

@@ -1,30 +1,30 @@
 package io.binnacle.server.doctor;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
-import java.util.function.Function;
-import java.util.Optional;
-import java.util.List;
-import io.binnacle.cluster.doctor.Severity;
-import io.binnacle.cluster.doctor.Finding;
-import io.binnacle.cluster.doctor.Check;
-import io.binnacle.server.options.ControllerOptions;
-import io.binnacle.views.ResourceType;
-import io.binnacle.views.ResourceObject;
-import io.binnacle.kinds.volume.StorageClasses;
-import io.binnacle.kinds.simulation.SimulatedVolumes;
-import io.binnacle.kinds.simulation.SimulatedAddresses;
-import io.binnacle.kinds.node.HollowNodes;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.kernel.registry.ObjectVersion;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.apimachinery.address.Cidr;
-import io.binnacle.views.storage.v1.StorageClass;
-import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.cluster.doctor.Check;
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.doctor.Severity;
+import io.binnacle.kernel.registry.ObjectVersion;
+import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.simulation.SimulatedAddresses;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
+import io.binnacle.kinds.volume.StorageClasses;
+import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.views.ResourceObject;
+import io.binnacle.views.ResourceType;
+import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.Service;
-import io.binnacle.views.core.v1.Node;
+import io.binnacle.views.networking.v1.Ingress;
+import io.binnacle.views.storage.v1.StorageClass;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Finds simulated objects in a cluster for real workloads. Thread-safe.
 final class SimulationChecks {

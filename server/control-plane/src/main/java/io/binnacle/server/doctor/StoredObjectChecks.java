@@ -1,6 +1,5 @@
 package io.binnacle.server.doctor;
 
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.encryption.SecretsKeyFile;
@@ -8,6 +7,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,17 +2,17 @@ package io.binnacle.server.pki;
 
 import io.binnacle.files.PathParser;
 import io.binnacle.files.PemFile;
-import io.binnacle.spi.SpiException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.server.options.ServerOptions;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.ArrayList;
+import io.binnacle.spi.SpiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// Rejects a front proxy configuration that lets every user or kubelet act as anyone.
 public final class FrontProxyCheck {

@@ -1,13 +1,13 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.spi.storage.Store;
-import io.binnacle.spi.SpiException;
-import io.binnacle.spi.ErrorKind;
-import io.binnacle.server.options.ControllerOptions;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.cluster.release.ControllersMarker;
+import io.binnacle.cluster.store.InternalKeys;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Store;
 
 /// Keeps the controllers from starting unasked on objects that never had any: the garbage collector
 /// would delete some, and the other controllers would create Pods for them.

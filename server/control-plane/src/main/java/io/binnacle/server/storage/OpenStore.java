@@ -1,13 +1,13 @@
 package io.binnacle.server.storage;
 
-import java.util.List;
-import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.customresources.ServedCrds;
 import io.binnacle.customresources.plugin.PluginApis;
 import io.binnacle.dashboard.DashboardStore;
 import io.binnacle.kernel.operation.OperationDispatcher;
+import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.server.request.RequestComponents;
+import java.util.List;
 
 /// A store whose API objects can be read and written. Thread-safe.
 ///

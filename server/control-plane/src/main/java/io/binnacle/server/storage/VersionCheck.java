@@ -1,9 +1,9 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.features.NonDefaultFeatures;
 import io.binnacle.cluster.maintenance.StoreRetries;
+import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;

@@ -1,20 +1,21 @@
 package io.binnacle.server.storage;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterEach;
-import java.util.Optional;
-import java.util.List;
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.cluster.store.InternalKeys;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import io.binnacle.tck.storage.ReferenceStore;
-import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.server.options.ControllerOptions;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.cluster.store.InternalKeys;
+import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.ControllerOptions;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.tck.storage.ReferenceStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class ControllersCheckTest {
   private static final ControllerOptions REQUESTED =

@@ -1,20 +1,21 @@
 package io.binnacle.server.storage;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.tck.storage.ReferenceStore;
-import io.binnacle.cluster.store.InternalKeys;
-import io.binnacle.apis.BuiltInApis;
-import io.binnacle.manifests.StartupManifests;
-import io.binnacle.manifests.DumpPermit;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.store.InternalKeys;
+import io.binnacle.manifests.DumpPermit;
+import io.binnacle.manifests.StartupManifests;
+import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.value.Bytes;
+import io.binnacle.tck.storage.ReferenceStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DumpPermitTest {
   /// A store keeps this key between the attempts of a first start, so it must never change.

@@ -1,8 +1,7 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.kinds.simulation.SimulatedAddresses;
 import static io.binnacle.server.options.ControllerOptions.HOLLOW_NODES;
-import java.util.LinkedHashSet;
+
 import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.ConfigurationException;
@@ -11,6 +10,7 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -20,6 +20,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.server.storage.OfflineStore;
-import java.util.Optional;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.EtcdStoreSettings;
 import io.binnacle.settings.Setting;
@@ -14,6 +13,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,15 +1,12 @@
 package io.binnacle.cli.client;
 
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.HashSet;
-import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.OutputPath;
 import io.binnacle.files.ReadAccess;
+import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -21,8 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

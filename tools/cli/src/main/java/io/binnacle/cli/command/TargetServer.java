@@ -1,12 +1,12 @@
 package io.binnacle.cli.command;
 
-import io.binnacle.process.ShellWords;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
+import io.binnacle.process.ShellWords;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.ownership.DirectoryTrust;

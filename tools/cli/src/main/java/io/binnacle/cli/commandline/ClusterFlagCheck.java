@@ -1,12 +1,12 @@
 package io.binnacle.cli.commandline;
 
-import java.util.List;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
+import java.util.List;
 
 /// Rejects a flag that seems to select a cluster where it does not. Every command accepts all
 /// settings, and would otherwise act on the default data directory.

@@ -1,7 +1,7 @@
 package io.binnacle.cli.datadirectory;
 
-import io.binnacle.cluster.maintenance.PreviousStores;
 import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cluster.maintenance.PreviousStores;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;

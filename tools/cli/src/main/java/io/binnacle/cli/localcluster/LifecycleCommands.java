@@ -1,8 +1,8 @@
 package io.binnacle.cli.localcluster;
 
-import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.files.DurableFile;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.settings.Configuration;

@@ -1,8 +1,8 @@
 package io.binnacle.cli.run;
 
-import io.binnacle.cli.command.Target;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.Target;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.run.network.HostNetwork;

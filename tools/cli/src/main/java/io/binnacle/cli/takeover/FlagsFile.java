@@ -1,7 +1,7 @@
 package io.binnacle.cli.takeover;
 
-import io.binnacle.settings.upstream.GivenFlag;
 import io.binnacle.files.TextFile;
+import io.binnacle.settings.upstream.GivenFlag;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.binnacle.cli.takeover;
 
-import io.binnacle.settings.Setting;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.StartCheck;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ConfigurationFile;
 import io.binnacle.settings.KebabCase;
+import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.settings.server.ServerSettings;

@@ -1,15 +1,15 @@
 package io.binnacle.controllers.common.service;
 
-import io.binnacle.views.meta.v1.ObjectMeta;
-import io.binnacle.views.core.v1.LoadBalancerIngress;
-import io.binnacle.spi.value.Value;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.value.ListValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.client.TypedClient;
-import java.util.List;
+import io.binnacle.views.core.v1.LoadBalancerIngress;
 import io.binnacle.views.core.v1.Service;
+import io.binnacle.views.meta.v1.ObjectMeta;
+import java.util.List;
 
 /// The writes to the load balancers of Services.
 public final class LoadBalancers {

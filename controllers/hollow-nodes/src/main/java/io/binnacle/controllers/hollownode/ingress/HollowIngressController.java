@@ -1,10 +1,10 @@
 package io.binnacle.controllers.hollownode.ingress;
 
-import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.controllers.common.node.RealNodes;
+import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;

@@ -1,19 +1,20 @@
 package io.binnacle.controllers.hollownode.tls;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import java.util.List;
-import java.time.Instant;
-import java.time.Clock;
-import java.security.cert.X509Certificate;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.binnacle.x509.Signatures;
-import io.binnacle.tls.Pki;
-import io.binnacle.files.PemFile;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.files.PemFile;
+import io.binnacle.tls.Pki;
+import io.binnacle.x509.Signatures;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ServingTlsTest {
   @TempDir private Path folder;

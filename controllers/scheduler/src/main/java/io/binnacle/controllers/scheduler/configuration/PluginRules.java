@@ -1,9 +1,9 @@
 package io.binnacle.controllers.scheduler.configuration;
 
-import io.binnacle.apimachinery.features.FeatureGate;
 import static io.binnacle.controllers.scheduler.configuration.FieldChecks.requireUnique;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import java.util.List;
 import java.util.Map;

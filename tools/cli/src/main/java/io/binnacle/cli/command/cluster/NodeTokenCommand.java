@@ -1,8 +1,5 @@
 package io.binnacle.cli.command.cluster;
 
-import io.binnacle.tls.CaHash;
-import java.util.ArrayList;
-import java.util.List;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
@@ -14,9 +11,12 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.tls.CaHash;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 

@@ -1,7 +1,5 @@
 package io.binnacle.cli.command.credentials;
 
-import java.util.function.Consumer;
-import java.util.ArrayList;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.client.ServerContexts;
@@ -19,10 +17,12 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 
 /// Adds a context for each server of a cluster to a kubeconfig.
 ///

@@ -1,8 +1,8 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.error.CommandErrors;

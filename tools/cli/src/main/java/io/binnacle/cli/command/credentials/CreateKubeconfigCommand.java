@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.command.Target;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.NamedClusters;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.Target;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.kernel.plugin.ConfigurationException;

@@ -1,9 +1,9 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.TargetServer;
 import io.binnacle.etcd.keyspace.ObjectAccess;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.process.ExitStatus;

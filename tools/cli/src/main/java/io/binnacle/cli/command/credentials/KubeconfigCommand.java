@@ -1,11 +1,11 @@
 package io.binnacle.cli.command.credentials;
 
-import io.binnacle.spi.SpiException;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Setting;
+import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,5 @@
 package io.binnacle.cli.command.data;
 
-import java.util.Collections;
-import io.binnacle.files.PemFile;
-import io.binnacle.tls.CaHash;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.takeover.FlagsFile;
@@ -17,6 +14,7 @@ import io.binnacle.cluster.migration.ClusterSettings;
 import io.binnacle.cluster.migration.ObjectImport;
 import io.binnacle.cluster.release.RealNodeVersions;
 import io.binnacle.etcd.snapshot.EtcdSnapshot;
+import io.binnacle.files.PemFile;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.encryption.OfflineEncryption;
@@ -29,8 +27,10 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.Value;
+import io.binnacle.tls.CaHash;
 import io.binnacle.tls.ImportedPki;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

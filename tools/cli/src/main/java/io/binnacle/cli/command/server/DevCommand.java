@@ -1,6 +1,5 @@
 package io.binnacle.cli.command.server;
 
-import java.util.List;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.cli.datadirectory.DataDirectory;
@@ -10,6 +9,7 @@ import io.binnacle.settings.server.DevHistory;
 import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Runs a single server without a cluster.
 public final class DevCommand {

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.server;
 
 import static io.binnacle.server.options.ControllerOptions.HOLLOW_NODES;
+
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TargetServer;
 import io.binnacle.kernel.plugin.ExtensionChoice;

@@ -1,15 +1,9 @@
 package io.binnacle.cli.command.data;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Clock;
-import io.binnacle.tls.Pki;
-import io.binnacle.apimachinery.codec.YamlWriter;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.server.options.ObjectFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
@@ -19,11 +13,14 @@ import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
 import io.binnacle.files.PemFile;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Tier;
+import io.binnacle.tls.Pki;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The snapshot is one that etcd wrote under kube-apiserver; see the README beside it.
 @Tag(Tier.FULL)

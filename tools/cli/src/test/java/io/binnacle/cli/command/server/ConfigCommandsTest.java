@@ -1,13 +1,13 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.tls.Pki;
-import java.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.tls.Pki;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

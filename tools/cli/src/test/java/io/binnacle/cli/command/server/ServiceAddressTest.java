@@ -1,9 +1,9 @@
 package io.binnacle.cli.command.server;
 
-import io.binnacle.files.PemFile;
-import io.binnacle.cli.ServerHere;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.cli.ServerHere;
+import io.binnacle.files.PemFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

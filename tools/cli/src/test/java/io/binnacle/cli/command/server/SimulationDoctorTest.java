@@ -1,16 +1,17 @@
 package io.binnacle.cli.command.server;
 
 import static io.binnacle.testing.Polling.eventually;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.binnacle.testing.Tier;
-import io.binnacle.cli.client.ApiClient;
-import io.binnacle.cli.ServerHere;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.cli.ServerHere;
+import io.binnacle.cli.client.ApiClient;
+import io.binnacle.testing.Tier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag(Tier.FULL)
 class SimulationDoctorTest {
