@@ -11,6 +11,7 @@ start_cloud_controller() {
 }
 
 mkdir cloud
+# shellcheck disable=SC2119 # no flags
 start_binnacle
 await kubectl get serviceaccount default
 start_cloud_controller
