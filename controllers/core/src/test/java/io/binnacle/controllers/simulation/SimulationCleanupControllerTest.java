@@ -226,6 +226,21 @@ class SimulationCleanupControllerTest {
     }
   }
 
+  @Test
+  void readsTheStoredMarkOfAnUnmarkedClass() throws Exception {
+    try (TestCluster cluster = startWithOnlyHollowNodes()) {
+      var _ =
+          cluster.create(
+              StorageClass.TYPE.resource(),
+              """
+              metadata: {name: standard, annotations: {binnacle.io/default-with-hollow-nodes: "true"}}
+              provisioner: binnacle.io/simulated
+              """);
+
+      assertThat(isDefault(cluster, "standard")).isTrue();
+    }
+  }
+
   private static void createMountableVolume(TestCluster cluster, String name) {
     var _ =
         cluster.create(
