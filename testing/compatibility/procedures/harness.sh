@@ -24,7 +24,7 @@ save() {
   local blocks text change
   mapfile -t blocks < <(grep --files-with-matches --fixed-strings -e "$1" "$WORK/blocks/$PAGE"/*)
   ((${#blocks[@]})) || { echo "$PAGE.md has no such block" > "$OUTPUT"; return 1; }
-  text=$(sed -E "s# /(tmp|etc|var)/# $WORK/\1/#g" "${blocks[0]}")
+  text=$(sed -E "s#( \"?)/(tmp|etc|var)/#\1$WORK/\2/#g" "${blocks[0]}")
   for change in "${@:3}"; do
     [[ $text == *"${change%%=*}"* ]] || { echo "the block has no ${change%%=*}" > "$OUTPUT"; return 1; }
     text=${text//"${change%%=*}"/"${change#*=}"}

@@ -14,7 +14,7 @@ holds() { quietly diff <(printf '%s\n' "$@" | sort) <(ls "$stored"); }
 cp backup.key etc/binnacle
 page operations/backups-in-s3
 hook=etc/binnacle/upload-backup
-save 'deletefile' "$hook" 28=3
+save 'deletefile' "$hook" "-\$keep=-3"
 chmod +x "$hook"
 
 # A failed upload deletes nothing, although deletions would work and there are too many backups.

@@ -7,11 +7,11 @@ run 'binnacle init' DATA=tmp/a 0.0.0.0=127.0.0.1 a.example.com=127.0.0.1
 hosts=(a.example.com=127.0.0.1 b.example.com=127.0.0.1)
 run 'member token'
 sample ' sha256:'
-read -r token hash < "$OUTPUT"
+read -r token hash < <(tail --lines=1 "$OUTPUT")
 run '--join' DATA=tmp/b '0.0.0.0=127.0.0.1 --secure-port 6444 --peer-port 2381' "${hosts[@]}" \
   "TOKEN=$token" "sha256:HASH=$hash"
 run 'member token'
-read -r token hash < "$OUTPUT"
+read -r token hash < <(tail --lines=1 "$OUTPUT")
 run '--join' DATA=tmp/c '0.0.0.0=127.0.0.1 --secure-port 6445 --peer-port 2382' "${hosts[@]}" \
   "TOKEN=$token" "sha256:HASH=$hash" '--name b=--name c'
 prints 'kube-system' kubectl --kubeconfig tmp/c/admin.kubeconfig get namespaces
@@ -19,7 +19,7 @@ run 'name: token-maker'
 quietly kubectl create clusterrolebinding token-maker --clusterrole=token-maker --user=maker
 quietly binnacle kubeconfig create --data-dir DATA --user maker --output maker.kubeconfig
 prints ' sha256:' binnacle member token --kubeconfig maker.kubeconfig
-read -r token hash < "$OUTPUT"
+read -r token hash < <(tail --lines=1 "$OUTPUT")
 
 page operations/troubleshooting
 join=(server --data-dir tmp/d --secure-port 6446 --peer-port 2383 --join https://127.0.0.1:6443)
