@@ -41,7 +41,7 @@ run 'create serviceaccount builder'
 run 'auth whoami'
 printed 'system:serviceaccount:default:builder'
 quietly binnacle token create --data-dir DATA --service-account default/builder --duration 10m
-prints 'default:builder' as_token "$(head --lines=1 "$OUTPUT")" auth whoami
+prints 'default:builder' as_token "$(grep ^eyJ "$OUTPUT")" auth whoami
 quietly kubectl create -o yaml -f - <<EOF
 {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenReview",
  "spec": {"token": "$(kubectl create token builder --audience=vault)", "audiences": ["vault"]}}
