@@ -87,12 +87,12 @@ run 'binnacle dev'
 eventually prints '(default)' kubectl get storageclass standard
 stop
 
-# A cluster that was not created with the defaults does not get them later.
+# The defaults depend on the command, not on how the cluster was created.
 export KUBECONFIG=$WORK/DATA/admin.kubeconfig
 quietly binnacle server --data-dir DATA --name one --init
 stop
 quietly binnacle dev --data-dir DATA
 quietly kubectl wait node/hollow-0 --for=create --timeout=2m
-refuses 'Metrics API not available' kubectl top nodes
-refuses 'NotFound' kubectl get storageclass standard
+eventually prints 'hollow-0' kubectl top nodes
+eventually prints '(default)' kubectl get storageclass standard
 stop

@@ -217,6 +217,8 @@ class VersionChangeTest {
 
   @Test
   void objectsWithFieldsOfANewerVersionCanBeReadUpdatedAndDeleted() throws Exception {
+    // A new server rejects a store that already has objects.
+    start("a");
     String pods = "/api/v1/namespaces/default/pods/";
     for (String name : List.of("patched", "applied", "deleted")) {
       write(
