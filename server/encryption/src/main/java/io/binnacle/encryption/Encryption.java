@@ -26,7 +26,7 @@ public final class Encryption {
   private final Map<ResourceName, ValueCipher> ciphers;
   private final List<EnvelopeCipher> envelopes;
   private final Map<ResourceName, Supplier<String>> writeKeys;
-  private final ProviderRules rules;
+  private final EncryptionRules rules;
   private final BooleanSupplier isCurrent;
 
   /// The ciphers of the resources that were looked up before.
@@ -39,7 +39,7 @@ public final class Encryption {
       Map<ResourceName, ValueCipher> ciphers,
       List<EnvelopeCipher> envelopes,
       Map<ResourceName, Supplier<String>> writeKeys,
-      ProviderRules rules,
+      EncryptionRules rules,
       BooleanSupplier isCurrent) {
     this.rules = rules;
     this.isCurrent = isCurrent;
@@ -52,7 +52,7 @@ public final class Encryption {
   /// Stores everything as it is, and reads nothing that is encrypted.
   public static Encryption none(StorageResources resources) {
     return new Encryption(
-        resources, Map.of(), List.of(), Map.of(), new ProviderRules(Map.of()), () -> true);
+        resources, Map.of(), List.of(), Map.of(), new EncryptionRules(Map.of()), () -> true);
   }
 
   /// Whether no resource has a rule, so that all values stay as they are.
@@ -60,7 +60,7 @@ public final class Encryption {
     return ciphers.isEmpty();
   }
 
-  public ProviderRules rules() {
+  public EncryptionRules rules() {
     return rules;
   }
 

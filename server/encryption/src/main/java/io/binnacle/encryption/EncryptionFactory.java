@@ -80,7 +80,7 @@ public final class EncryptionFactory {
                 resource, new PrefixedCiphers(entries, "no matching prefix found", metrics)));
     envelopes.forEach(EnvelopeCipher::check);
     return new Encryption(
-        resources, ciphers, envelopes, writeKeys, new ProviderRules(providers), isCurrent);
+        resources, ciphers, envelopes, writeKeys, new EncryptionRules(providers), isCurrent);
   }
 
   private static Supplier<String> writeKey(EncryptionProvider provider, ValueCipher cipher) {

@@ -3,8 +3,8 @@ package io.binnacle.controllers.certificate;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.controllers.certificate.HostChecks.Check;
-import io.binnacle.controllers.certificate.HostChecks.Claim;
+import io.binnacle.controllers.certificate.ServingHostChecks.Check;
+import io.binnacle.controllers.certificate.ServingHostChecks.Claim;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
@@ -21,10 +21,10 @@ import java.util.Set;
 
 /// Decides whether a kubelet may have the serving certificate that it requests.
 ///
-/// A Node's first certificate may have the hosts that pass all [HostChecks], which then become its
-/// [PinnedHosts]. Later ones may have only those, so a node that is compromised after it has joined
-/// cannot claim another host. Only while its cloud initializes a Node can the pin grow, by hosts
-/// that pass all checks.
+/// A Node's first certificate may have the hosts that pass all [ServingHostChecks], which then
+/// become its [PinnedHosts]. Later ones may have only those, so a node that is compromised after it
+/// has joined cannot claim another host. Only while its cloud initializes a Node can the pin grow,
+/// by hosts that pass all checks.
 final class KubeletServingPolicy {
   static final String USER_PREFIX = "system:node:";
 
@@ -33,12 +33,12 @@ final class KubeletServingPolicy {
 
   private final Cluster cluster;
   private final KubeletServingSettings settings;
-  private final HostChecks checks;
+  private final ServingHostChecks checks;
 
   KubeletServingPolicy(Cluster cluster, KubeletServingSettings settings) {
     this.cluster = cluster;
     this.settings = settings;
-    this.checks = new HostChecks(cluster, settings);
+    this.checks = new ServingHostChecks(cluster, settings);
   }
 
   sealed interface Verdict {}
@@ -118,7 +118,7 @@ final class KubeletServingPolicy {
       return new Objection("the name of the Node is too long to pin its hosts");
     }
     Check first =
-        HostChecks.all(
+        ServingHostChecks.all(
             checks.possible(), checks.unclaimed(), checks.unusedByWorkloads(), checks.allowed());
     Check check = pinned.map(pin -> later(pin, first, csr)).orElse(first);
     Set<String> serverHosts = cluster.serverHosts();
@@ -143,7 +143,7 @@ final class KubeletServingPolicy {
   private Check later(PinnedHosts pinned, Check first, CertificateSigningRequest csr) {
     boolean isOpen =
         csr.metadata().creationTimestamp().filter(pinned.openUntil()::isAfter).isPresent();
-    Check known = HostChecks.all(checks.possible(), isAmong(pinned));
+    Check known = ServingHostChecks.all(checks.possible(), isAmong(pinned));
     return claim ->
         (isOpen && !pinned.hosts().contains(claim.host()) ? first : known).objection(claim);
   }

@@ -1,8 +1,8 @@
 package io.binnacle.controllers.certificate;
 
 import io.binnacle.apimachinery.address.IpAddress;
-import io.binnacle.controllers.certificate.HostChecks.Check;
-import io.binnacle.controllers.certificate.HostChecks.Claim;
+import io.binnacle.controllers.certificate.ServingHostChecks.Check;
+import io.binnacle.controllers.certificate.ServingHostChecks.Claim;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
@@ -19,11 +19,11 @@ final class PinMigration {
   static final ObjectKey MARKER = new ObjectKey("kube-system", "binnacle-serving-allow-list");
 
   private final KubeletServingPolicy.Cluster cluster;
-  private final HostChecks checks;
+  private final ServingHostChecks checks;
 
   PinMigration(KubeletServingPolicy.Cluster cluster, KubeletServingSettings settings) {
     this.cluster = cluster;
-    this.checks = new HostChecks(cluster, settings);
+    this.checks = new ServingHostChecks(cluster, settings);
   }
 
   void run(ConfigMap marker, List<Node> nodes, TypedClient client) throws SpiException {
@@ -32,7 +32,7 @@ final class PinMigration {
       if (cluster.pinnedHosts(node.name()).isEmpty()
           && PinnedHosts.arePossibleFor(node)
           && !HollowNodes.hasHollowAnnotation(node)) {
-        List<String> hosts = hostsOf(node, HostChecks.isOlder(node, marker), serverHosts);
+        List<String> hosts = hostsOf(node, ServingHostChecks.isOlder(node, marker), serverHosts);
         if (!hosts.isEmpty()) {
           client.create(PinnedHosts.configMap(node, hosts));
         }
@@ -62,12 +62,12 @@ final class PinMigration {
     return claim.ip().isPresent()
         ? HostNames.firstOfType(node, "InternalIP").contains(claim.host())
             || HostNames.firstOfType(node, "ExternalIP").contains(claim.host())
-        : HostChecks.labels(claim.host())
+        : ServingHostChecks.labels(claim.host())
             .getFirst()
-            .equals(HostChecks.labels(node.name()).getFirst());
+            .equals(ServingHostChecks.labels(node.name()).getFirst());
   }
 
   private static boolean passes(Claim claim, Check... checks) {
-    return HostChecks.all(checks).objection(claim).isEmpty();
+    return ServingHostChecks.all(checks).objection(claim).isEmpty();
   }
 }

@@ -2,7 +2,7 @@ package io.binnacle.cluster.keys;
 
 import io.binnacle.cluster.store.StoredNames;
 import io.binnacle.encryption.Encryption;
-import io.binnacle.encryption.ProviderRules;
+import io.binnacle.encryption.EncryptionRules;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.spi.storage.KeyRange;
@@ -39,7 +39,7 @@ public final class EncryptedResources {
 
   /// Returns the encrypted resources for which this server has no key.
   public List<String> withoutKeys() throws StorageException {
-    ProviderRules rules = encryption.get().rules();
+    EncryptionRules rules = encryption.get().rules();
     Optional<List<String>> recorded = record.read();
     if (recorded.isPresent()) {
       return rules.withoutKeys(recorded.get());

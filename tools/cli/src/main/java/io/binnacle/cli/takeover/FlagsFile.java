@@ -19,7 +19,7 @@ public final class FlagsFile {
     List<OldProgram> programs = new ArrayList<>();
     try {
       boolean isElsewhere = SystemdUnits.isUnit(lines) || ProcessList.isProcessList(lines);
-      for (OldCommand command : commands(lines)) {
+      for (FlagsFileCommand command : commands(lines)) {
         isElsewhere |= command.mayChangeDirectory();
         Optional<OldProgram> program = command.program();
         if (program.isPresent() && isElsewhere) {
@@ -27,18 +27,18 @@ public final class FlagsFile {
         }
         program.ifPresent(programs::add);
       }
-    } catch (LineException e) {
+    } catch (FlagsFileException e) {
       throw SpiException.misconfigured(file + ":" + e.line() + ": " + e.getMessage());
     }
     return OldControlPlane.of(file.toString(), programs, Optional.empty(), /* isExact= */ false);
   }
 
   /// A relative path would select a file in the directory of the import, such as another CA.
-  private static void requireAbsolutePaths(OldProgram program, int line) throws LineException {
+  private static void requireAbsolutePaths(OldProgram program, int line) throws FlagsFileException {
     for (GivenFlag flag : program.flags()) {
       // "-" is standard output, and "@" begins an abstract socket.
       if (SettingsTranslation.pathsIn(flag).stream().anyMatch(path -> !path.matches("-?|[/@].*"))) {
-        throw new LineException(
+        throw new FlagsFileException(
             line,
             "--%s has a relative path, but the program may have run in another directory than the import; write the absolute path"
                 .formatted(flag.name()));
@@ -46,7 +46,7 @@ public final class FlagsFile {
     }
   }
 
-  private static List<OldCommand> commands(List<String> lines) throws LineException {
+  private static List<FlagsFileCommand> commands(List<String> lines) throws FlagsFileException {
     if (SystemdUnits.isUnit(lines)) {
       return SystemdUnits.commands(lines);
     }

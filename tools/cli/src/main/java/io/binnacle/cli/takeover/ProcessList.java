@@ -22,38 +22,38 @@ final class ProcessList {
     return lines.stream()
         .filter(line -> !isEmpty(line) || line.startsWith("#!"))
         .findFirst()
-        .filter(line -> !OldCommand.isProgram(words(line).getFirst()))
+        .filter(line -> !FlagsFileCommand.isProgram(words(line).getFirst()))
         .filter(line -> HEADER.matcher(line).matches() || PROCESS.matcher(line).matches())
         .isPresent();
   }
 
-  static List<OldCommand> commands(List<String> lines) throws LineException {
-    List<OldCommand> commands = new ArrayList<>();
+  static List<FlagsFileCommand> commands(List<String> lines) throws FlagsFileException {
+    List<FlagsFileCommand> commands = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
       if (isEmpty(line) || HEADER.matcher(line).matches()) {
         continue;
       }
       if (!PROCESS.matcher(line).matches()) {
-        throw new LineException(
+        throw new FlagsFileException(
             i + 1,
             "is not a process with its ID, although the file begins like the output of ps; if the"
                 + " terminal has wrapped a line, "
-                + OldCommand.USE_PS);
+                + FlagsFileCommand.USE_PS);
       }
       List<String> words = words(line);
-      Optional<Integer> start = OldCommand.findProgram(words);
+      Optional<Integer> start = FlagsFileCommand.findProgram(words);
       if (start.isEmpty()) {
         continue;
       }
       if (isCut(line, lines)) {
-        throw new LineException(
-            i + 1, "ps has cut the line at the width of the terminal; " + OldCommand.USE_PS);
+        throw new FlagsFileException(
+            i + 1, "ps has cut the line at the width of the terminal; " + FlagsFileCommand.USE_PS);
       }
       List<String> command = words.subList(start.get(), words.size());
       // A parent such as sudo or go-runner repeats the command of its child.
       if (commands.stream().noneMatch(other -> other.words().equals(command))) {
-        commands.add(new OldCommand(i + 1, command, Map.of()));
+        commands.add(new FlagsFileCommand(i + 1, command, Map.of()));
       }
     }
     return commands;

@@ -28,7 +28,7 @@ final class ShellScript {
   private final ShellWordReader reader;
   private final Map<String, String> variables = new HashMap<>();
   private final Set<String> exported = new HashSet<>();
-  private final List<OldCommand> commands = new ArrayList<>();
+  private final List<FlagsFileCommand> commands = new ArrayList<>();
 
   /// A list with one flag on each line is no script, but leaves no doubt.
   private final boolean mayBeList;
@@ -40,7 +40,7 @@ final class ShellScript {
     this.mayBeList = lines.stream().noneMatch(line -> line.matches("#!.*|.*\\\\\\s*"));
   }
 
-  static List<OldCommand> commands(List<String> lines) throws LineException {
+  static List<FlagsFileCommand> commands(List<String> lines) throws FlagsFileException {
     ShellScript script = new ShellScript(lines);
     boolean isConditional = false;
     while (!script.reader.isAtEnd()) {
@@ -51,7 +51,7 @@ final class ShellScript {
 
   /// @param isConditional whether the command follows `&&`, `||` or `|`
   /// @return the same for the next command
-  private boolean readCommand(boolean isConditional) throws LineException {
+  private boolean readCommand(boolean isConditional) throws FlagsFileException {
     reader.skipBlanks();
     int line = reader.line();
     Optional<Matcher> compound = reader.take(COMPOUND);
@@ -63,7 +63,7 @@ final class ShellScript {
     Optional<Matcher> separator = reader.take(SEPARATOR);
     if (separator.isPresent()) {
       if (!separator.get().group().isBlank()) {
-        throw new LineException(line, "no command comes before " + separator.get().group());
+        throw new FlagsFileException(line, "no command comes before " + separator.get().group());
       }
       return isConditional;
     }
@@ -77,15 +77,16 @@ final class ShellScript {
       // In a pipeline or in the background, an assignment is lost with its subshell.
       boolean isCertain = !isConditional && !operator.matches("&|\\|&?");
       assigned.forEach(
-          (name, value) -> variables.put(name, isCertain ? value : OldCommand.unknown("$" + name)));
+          (name, value) ->
+              variables.put(name, isCertain ? value : FlagsFileCommand.unknown("$" + name)));
       if (words.contains("export")) {
         exported.addAll(assigned.keySet());
         exported.addAll(words);
       }
-      if (words.stream().anyMatch(word -> word.indexOf(OldCommand.MARK) >= 0)) {
+      if (words.stream().anyMatch(word -> word.indexOf(FlagsFileCommand.MARK) >= 0)) {
         variables.clear(); // As in export $(cat .env).
       } else if (!words.stream().allMatch(word -> word.matches("[A-Za-z_]\\w*"))) {
-        throw new LineException(line, words.getFirst() + " has a word that is not a variable");
+        throw new FlagsFileException(line, words.getFirst() + " has a word that is not a variable");
       }
     } else {
       add(line, words, assigned);
@@ -97,7 +98,8 @@ final class ShellScript {
     return words.getFirst().matches("export|readonly");
   }
 
-  private void readPart(List<String> words, Map<String, String> assigned) throws LineException {
+  private void readPart(List<String> words, Map<String, String> assigned)
+      throws FlagsFileException {
     Optional<Matcher> redirection = reader.take(REDIRECTION);
     if (redirection.isPresent()) {
       if (redirection.get().group().endsWith("<<")) {
@@ -130,18 +132,19 @@ final class ShellScript {
   }
 
   private void assign(Matcher assignment, String value, Map<String, String> assigned)
-      throws LineException {
+      throws FlagsFileException {
     String name = assignment.group(1);
     if (name.equals("IFS")) {
       throw reader.unsupported("IFS=");
     }
     String before =
-        assigned.getOrDefault(name, variables.getOrDefault(name, OldCommand.unknown("$" + name)));
+        assigned.getOrDefault(
+            name, variables.getOrDefault(name, FlagsFileCommand.unknown("$" + name)));
     assigned.put(name, assignment.group(2).isEmpty() ? value : before + value);
   }
 
   private void add(int line, List<String> words, Map<String, String> assigned)
-      throws LineException {
+      throws FlagsFileException {
     if (words.getFirst().startsWith("-")) {
       addFlags(line, words);
       return;
@@ -149,27 +152,27 @@ final class ShellScript {
     Map<String, String> environment = new HashMap<>(variables);
     environment.keySet().retainAll(exported);
     environment.putAll(assigned);
-    commands.add(new OldCommand(line, words, environment));
-    isInList = mayBeList && words.size() == 1 && OldCommand.isProgram(words.getFirst());
+    commands.add(new FlagsFileCommand(line, words, environment));
+    isInList = mayBeList && words.size() == 1 && FlagsFileCommand.isProgram(words.getFirst());
     if (SETTING_VARIABLES.contains(words.getFirst())) {
       variables.clear();
     }
   }
 
   /// Flags before any program are kube-apiserver's.
-  private void addFlags(int line, List<String> flags) throws LineException {
+  private void addFlags(int line, List<String> flags) throws FlagsFileException {
     if (commands.isEmpty()) {
-      commands.add(new OldCommand(line, List.of("kube-apiserver"), Map.of()));
+      commands.add(new FlagsFileCommand(line, List.of("kube-apiserver"), Map.of()));
     } else if (!isInList) {
-      throw new LineException(
+      throw new FlagsFileException(
           line,
           "the shell does not pass this flag, because the command before it has ended: a backslash"
               + " is missing, or a space or a comment follows it; correct or remove the line");
     }
     isInList = mayBeList;
-    OldCommand last = commands.removeLast();
+    FlagsFileCommand last = commands.removeLast();
     List<String> words = new ArrayList<>(last.words());
     words.addAll(flags);
-    commands.add(new OldCommand(last.line(), words, last.variables()));
+    commands.add(new FlagsFileCommand(last.line(), words, last.variables()));
   }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the words of a [ShellScript], with their quotes, escapes and variables resolved. Whatever
-/// else the shell would expand becomes [OldCommand#unknown]. Confined to one thread.
+/// else the shell would expand becomes [FlagsFileCommand#unknown]. Confined to one thread.
 final class ShellWordReader {
   private static final String WORD_ENDS = " \t\n;&|<>()";
   private static final Pattern BLANKS = Pattern.compile("(?:[ \\t]|\\\\\\n)*+(?:#[^\\n]*+)?");
@@ -62,15 +62,15 @@ final class ShellWordReader {
     return Optional.of(matcher);
   }
 
-  LineException unsupported(String construct) {
-    return new LineException(
+  FlagsFileException unsupported(String construct) {
+    return new FlagsFileException(
         line(),
         "\"%s\" is not supported in a script; keep only the commands and their variables, or %s"
-            .formatted(construct, OldCommand.USE_PS));
+            .formatted(construct, FlagsFileCommand.USE_PS));
   }
 
   /// Reads a word, which unquoted variables turn into any number of arguments.
-  List<String> fields(Map<String, String> variables) throws LineException {
+  List<String> fields(Map<String, String> variables) throws FlagsFileException {
     read(variables, /* isArgument= */ true);
     endField();
     List<String> result = List.copyOf(fields);
@@ -79,7 +79,7 @@ final class ShellWordReader {
   }
 
   /// Reads the value of an assignment.
-  String value(Map<String, String> variables) throws LineException {
+  String value(Map<String, String> variables) throws FlagsFileException {
     read(variables, /* isArgument= */ false);
     String value = field.toString();
     field.setLength(0);
@@ -87,7 +87,7 @@ final class ShellWordReader {
     return value;
   }
 
-  private void read(Map<String, String> variables, boolean isArgument) throws LineException {
+  private void read(Map<String, String> variables, boolean isArgument) throws FlagsFileException {
     while (!isAtEnd() && WORD_ENDS.indexOf(text.charAt(position)) < 0) {
       char next = text.charAt(position++);
       switch (next) {
@@ -104,13 +104,13 @@ final class ShellWordReader {
           String value = expansion(next, variables);
           if (isArgument) {
             // In some words, a lone $ keeps Bash from splitting the other variables.
-            addSplit(value.equals("$") ? OldCommand.unknown("the unquoted $") : value);
+            addSplit(value.equals("$") ? FlagsFileCommand.unknown("the unquoted $") : value);
           } else {
             field.append(value);
           }
         }
-        case '~' -> field.append(isHome(isArgument) ? OldCommand.unknown("~") : "~");
-        case '{' -> field.append(isArgument ? OldCommand.unknown("{") : "{");
+        case '~' -> field.append(isHome(isArgument) ? FlagsFileCommand.unknown("~") : "~");
+        case '{' -> field.append(isArgument ? FlagsFileCommand.unknown("{") : "{");
         default -> field.append(isArgument ? unquoted(next) : String.valueOf(next));
       }
     }
@@ -129,7 +129,7 @@ final class ShellWordReader {
   private String unquoted(char letter) {
     boolean isFlag = !field.isEmpty() && field.charAt(0) == '-';
     return "*?[".indexOf(letter) >= 0 && !isFlag && !isTestCommand(letter)
-        ? OldCommand.unknown("the unquoted " + letter)
+        ? FlagsFileCommand.unknown("the unquoted " + letter)
         : String.valueOf(letter);
   }
 
@@ -144,7 +144,7 @@ final class ShellWordReader {
     }
   }
 
-  private void readDoubleQuoted(Map<String, String> variables) throws LineException {
+  private void readDoubleQuoted(Map<String, String> variables) throws FlagsFileException {
     int line = line();
     isQuoted = true;
     while (!isAtEnd()) {
@@ -162,35 +162,36 @@ final class ShellWordReader {
     throw notClosed(line);
   }
 
-  private static LineException notClosed(int line) {
-    return new LineException(line, "a quotation mark is not closed");
+  private static FlagsFileException notClosed(int line) {
+    return new FlagsFileException(line, "a quotation mark is not closed");
   }
 
   /// @param first `$` or a backquote, which has been consumed
-  private String expansion(char first, Map<String, String> variables) throws LineException {
+  private String expansion(char first, Map<String, String> variables) throws FlagsFileException {
     if (first == '`') {
-      return OldCommand.unknown("`" + take(BACKQUOTED).orElseThrow(() -> unsupported("`")).group());
+      return FlagsFileCommand.unknown(
+          "`" + take(BACKQUOTED).orElseThrow(() -> unsupported("`")).group());
     }
     Optional<String> name =
         take(NAME)
             .map(found -> found.group().replace("\\\n", ""))
             .or(() -> take(BRACED_NAME).map(found -> found.group(1)));
     if (name.isPresent()) {
-      return variables.getOrDefault(name.get(), OldCommand.unknown("$" + name.get()));
+      return variables.getOrDefault(name.get(), FlagsFileCommand.unknown("$" + name.get()));
     }
     Optional<Matcher> other = take(OTHER_EXPANSION);
     if (other.isEmpty()
         && ("{([".indexOf(text.charAt(position)) >= 0 || text.startsWith("\\\n", position))) {
       throw unsupported("$" + text.charAt(position));
     }
-    return other.map(found -> OldCommand.unknown("$" + found.group())).orElse("$");
+    return other.map(found -> FlagsFileCommand.unknown("$" + found.group())).orElse("$");
   }
 
   private void addSplit(String value) {
     boolean isUnknown = false;
     for (int i = 0; i < value.length(); i++) {
       char letter = value.charAt(i);
-      isUnknown ^= letter == OldCommand.MARK;
+      isUnknown ^= letter == FlagsFileCommand.MARK;
       if (isUnknown) {
         field.append(letter);
       } else if (letter == ' ' || letter == '\t' || letter == '\n') {

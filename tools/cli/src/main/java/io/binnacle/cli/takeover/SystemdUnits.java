@@ -47,10 +47,10 @@ final class SystemdUnits {
     return lines.stream().anyMatch(line -> TELLTALE.matcher(line).matches());
   }
 
-  static List<OldCommand> commands(List<String> lines) throws LineException {
+  static List<FlagsFileCommand> commands(List<String> lines) throws FlagsFileException {
     SystemdUnits reader = new SystemdUnits();
     reader.read(lines);
-    List<OldCommand> commands = new ArrayList<>();
+    List<FlagsFileCommand> commands = new ArrayList<>();
     for (List<Setting> unit : reader.units()) {
       commands.addAll(commandsOf(unit));
     }
@@ -58,7 +58,7 @@ final class SystemdUnits {
   }
 
   /// A comment neither continues a line nor ends a continued one.
-  private void read(List<String> lines) throws LineException {
+  private void read(List<String> lines) throws FlagsFileException {
     StringBuilder joined = new StringBuilder();
     int first = 0;
     for (int i = 0; i < lines.size(); i++) {
@@ -89,7 +89,7 @@ final class SystemdUnits {
     return (line.length() - end) % 2 == 1;
   }
 
-  private void addLine(int number, String line) throws LineException {
+  private void addLine(int number, String line) throws FlagsFileException {
     if (line.isEmpty()) {
       return;
     }
@@ -102,7 +102,7 @@ final class SystemdUnits {
     }
     Matcher setting = SETTING.matcher(line);
     if (!setting.matches()) {
-      throw new LineException(
+      throw new FlagsFileException(
           number,
           line.startsWith("-")
               ? "systemd does not pass this flag, because the line before it does not end with a"
@@ -123,13 +123,13 @@ final class SystemdUnits {
   }
 
   /// Returns the settings of each unit, followed by those of its drop-ins.
-  private List<List<Setting>> units() throws LineException {
+  private List<List<Setting>> units() throws FlagsFileException {
     List<List<Setting>> units = new ArrayList<>();
     for (Section section : sections) {
       if (units.isEmpty() || !section.isDropIn()) {
         units.add(new ArrayList<>());
       } else if (section.file().isEmpty() && units.size() > 1) {
-        throw new LineException(
+        throw new FlagsFileException(
             section.line(),
             "cannot tell which unit this drop-in belongs to; use the output of \"systemctl cat\"");
       }
@@ -138,13 +138,13 @@ final class SystemdUnits {
     return units;
   }
 
-  private static List<OldCommand> commandsOf(List<Setting> unit) throws LineException {
+  private static List<FlagsFileCommand> commandsOf(List<Setting> unit) throws FlagsFileException {
     Map<String, String> variables = new HashMap<>();
     for (Setting setting : effective(unit, "Environment")) {
       for (String assignment : SystemdWords.split(setting.value(), setting.line())) {
         String[] parts = assignment.split("=", 2);
         if (parts.length < 2 || !parts[0].matches("[A-Za-z_]\\w*")) {
-          throw new LineException(
+          throw new FlagsFileException(
               setting.line(),
               "Environment= has a word that is not NAME=VALUE, which systemd ignores; put a value"
                   + " with spaces in quotation marks");
@@ -156,12 +156,12 @@ final class SystemdUnits {
     boolean areVariablesKnown =
         effective(unit, "EnvironmentFile").isEmpty()
             && effective(unit, "UnsetEnvironment").isEmpty();
-    List<OldCommand> commands = new ArrayList<>();
+    List<FlagsFileCommand> commands = new ArrayList<>();
     for (Setting setting : effective(unit, "ExecStart")) {
       List<String> words =
           SystemdWords.command(
               setting.value(), areVariablesKnown ? variables : Map.of(), setting.line());
-      commands.add(new OldCommand(setting.line(), words, variables));
+      commands.add(new FlagsFileCommand(setting.line(), words, variables));
     }
     return commands;
   }

@@ -19,15 +19,15 @@ final class SystemdWords {
 
   /// Returns the words of `ExecStart=`, as the program receives them.
   static List<String> command(String text, Map<String, String> variables, int line)
-      throws LineException {
+      throws FlagsFileException {
     List<String> words = split(text, line);
     if (words.contains(";")) {
-      throw new LineException(line, "has several commands; give each its own ExecStart=");
+      throw new FlagsFileException(line, "has several commands; give each its own ExecStart=");
     }
     String program = PREFIXES.matcher(words.getFirst()).replaceFirst("");
     String prefixes = words.getFirst().substring(0, words.getFirst().length() - program.length());
     if (program.startsWith("|")) {
-      throw new LineException(line, "the prefix | runs a shell; " + OldCommand.USE_PS);
+      throw new FlagsFileException(line, "the prefix | runs a shell; " + FlagsFileCommand.USE_PS);
     }
     List<String> command = new ArrayList<>(List.of(program));
     // After @, the second word is the name under which the program runs.
@@ -39,12 +39,12 @@ final class SystemdWords {
 
   /// `$NAME` is a variable only as a whole word, and becomes any number of words.
   private static List<String> expand(String word, Map<String, String> variables, int line)
-      throws LineException {
+      throws FlagsFileException {
     if (word.matches("\\$[^{$].*")) {
       String value = variables.get(word.substring(1));
       // Versions of systemd differ in how they read a backslash here.
       return value == null || value.contains("\\")
-          ? List.of(OldCommand.unknown(word))
+          ? List.of(FlagsFileCommand.unknown(word))
           : unquote(value, line);
     }
     return List.of(
@@ -56,11 +56,11 @@ final class SystemdWords {
                         found.group(1) == null
                             ? "$"
                             : variables.getOrDefault(
-                                found.group(1), OldCommand.unknown(found.group())))));
+                                found.group(1), FlagsFileCommand.unknown(found.group())))));
   }
 
   /// Resolves quotes, escapes and specifiers.
-  static List<String> split(String text, int line) throws LineException {
+  static List<String> split(String text, int line) throws FlagsFileException {
     return unquote(text, line).stream()
         .map(
             word ->
@@ -68,11 +68,13 @@ final class SystemdWords {
                     .matcher(word)
                     .replaceAll(
                         found ->
-                            found.group().equals("%%") ? "%" : OldCommand.unknown(found.group())))
+                            found.group().equals("%%")
+                                ? "%"
+                                : FlagsFileCommand.unknown(found.group())))
         .toList();
   }
 
-  private static List<String> unquote(String text, int line) throws LineException {
+  private static List<String> unquote(String text, int line) throws FlagsFileException {
     List<String> words = new ArrayList<>();
     int position = 0;
     while (position < text.length()) {
@@ -93,22 +95,22 @@ final class SystemdWords {
         }
       }
       if (quote != 0) {
-        throw new LineException(line, "a quotation mark is not closed");
+        throw new FlagsFileException(line, "a quotation mark is not closed");
       }
       words.add(word.toString());
     }
     return words;
   }
 
-  private static char escaped(String text, int position, int line) throws LineException {
+  private static char escaped(String text, int position, int line) throws FlagsFileException {
     if (position == text.length()) {
-      throw new LineException(
+      throw new FlagsFileException(
           line,
           "systemd does not continue a line with a space after its backslash; correct the line");
     }
     int index = ESCAPE_LETTERS.indexOf(text.charAt(position));
     if (index < 0) {
-      throw new LineException(
+      throw new FlagsFileException(
           line,
           "the escape \"\\%s\" is not supported; write the character itself, or \\\\ for a backslash"
               .formatted(text.charAt(position)));

@@ -195,11 +195,11 @@ class FlagsFileTest {
       script.append("\np $A \"$B\"\n");
       List<String> calls = new ArrayList<>();
       try {
-        List<OldCommand> commands = ShellScript.commands(script.toString().lines().toList());
-        for (OldCommand command : commands) {
+        List<FlagsFileCommand> commands = ShellScript.commands(script.toString().lines().toList());
+        for (FlagsFileCommand command : commands) {
           calls.add(String.join("|", command.words()) + "|");
         }
-      } catch (LineException rejected) {
+      } catch (FlagsFileException rejected) {
         continue;
       }
       if (calls.stream().allMatch(call -> call.startsWith("p|") && call.indexOf('\0') < 0)) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param line where the command begins
 /// @param variables its environment, as far as the file sets it
-record OldCommand(int line, List<String> words, Map<String, String> variables) {
+record FlagsFileCommand(int line, List<String> words, Map<String, String> variables) {
   static final String USE_PS = "use the output of \"ps -ww -eo pid,args\"";
 
   /// Surrounds an [#unknown] part. No text file has this character.
@@ -38,7 +38,7 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
   private static final Pattern TYPOGRAPHY =
       Pattern.compile("[\\u00a0\\u200b\\u202f\\u2013\\u2014\\u2018\\u2019\\u201c-\\u201e]");
 
-  OldCommand {
+  FlagsFileCommand {
     words = List.copyOf(words);
     variables = Map.copyOf(variables);
   }
@@ -70,7 +70,7 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
   }
 
   /// Returns the program of the control plane that the command runs; empty for any other command.
-  Optional<OldProgram> program() throws LineException {
+  Optional<OldProgram> program() throws FlagsFileException {
     Optional<Integer> found = isProgram(words.getFirst()) ? Optional.of(0) : findProgram(words);
     String name = fileName(words.getFirst());
     requireKnown(name);
@@ -81,7 +81,7 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
       return Optional.empty();
     }
     if (found.isEmpty() || (found.get() > 0 && !WRAPPERS.contains(name))) {
-      throw new LineException(
+      throw new FlagsFileException(
           line,
           "cannot tell which flags \"%s\" passes to the program; remove it, or %s"
               .formatted(name, USE_PS));
@@ -91,7 +91,7 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
       requireKnown(argument);
       Matcher typography = TYPOGRAPHY.matcher(argument);
       if (typography.find()) {
-        throw new LineException(
+        throw new FlagsFileException(
             line,
             "the command has the typographic character U+%04X; replace it with plain ASCII"
                 .formatted((int) typography.group().charAt(0)));
@@ -101,7 +101,7 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
     try {
       return Optional.of(OldProgram.parse(program, arguments, environment(found.get()), Map.of()));
     } catch (SpiException e) {
-      throw new LineException(line, String.valueOf(e.getMessage()));
+      throw new FlagsFileException(line, String.valueOf(e.getMessage()));
     }
   }
 
@@ -130,10 +130,10 @@ record OldCommand(int line, List<String> words, Map<String, String> variables) {
     return all;
   }
 
-  private void requireKnown(String word) throws LineException {
+  private void requireKnown(String word) throws FlagsFileException {
     Matcher unknown = UNKNOWN.matcher(word);
     if (unknown.find()) {
-      throw new LineException(
+      throw new FlagsFileException(
           line,
           "the file does not determine the value of %s in this command; write the value out, or %s"
               .formatted(unknown.group(1), USE_PS));

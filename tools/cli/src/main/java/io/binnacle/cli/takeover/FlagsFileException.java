@@ -4,11 +4,11 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 
 /// A line of a [FlagsFile] is invalid, or its meaning is not certain.
-final class LineException extends SpiException {
+final class FlagsFileException extends SpiException {
   private final int line;
 
   /// @param line counted from 1
-  LineException(int line, String problem) {
+  FlagsFileException(int line, String problem) {
     super(ErrorKind.CALLER, "CONFIGURATION", problem);
     this.line = line;
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// A kubelet writes the addresses of its own Node, so finding a host there does not prove that the
 /// host is the node's.
-final class HostChecks {
+final class ServingHostChecks {
   private static final String SECTION = KubeletServingSettings.SECTION;
 
   private final KubeletServingPolicy.Cluster cluster;
@@ -40,7 +40,7 @@ final class HostChecks {
     Optional<String> objection(Claim claim);
   }
 
-  HostChecks(KubeletServingPolicy.Cluster cluster, KubeletServingSettings settings) {
+  ServingHostChecks(KubeletServingPolicy.Cluster cluster, KubeletServingSettings settings) {
     this.cluster = cluster;
     this.settings = settings;
     this.allowed = settings.parseAllowList();
@@ -50,11 +50,11 @@ final class HostChecks {
   /// Rejects what no node may have, even if it is pinned.
   Check possible() {
     return all(
-        HostChecks::isReported,
-        HostChecks::isUnicastAddress,
+        ServingHostChecks::isReported,
+        ServingHostChecks::isUnicastAddress,
         this::isOutsideServiceRanges,
-        HostChecks::isNameOfOneHost,
-        HostChecks::isOutsideClusterDns,
+        ServingHostChecks::isNameOfOneHost,
+        ServingHostChecks::isOutsideClusterDns,
         this::isNotOfServer);
   }
 
@@ -115,7 +115,7 @@ final class HostChecks {
   }
 
   private static Optional<String> isOutsideClusterDns(Claim claim) {
-    List<String> labels = claim.dnsName().map(HostChecks::labels).orElse(List.of());
+    List<String> labels = claim.dnsName().map(ServingHostChecks::labels).orElse(List.of());
     if (labels.contains("localhost")) {
       return Optional.of("is a loopback name");
     }

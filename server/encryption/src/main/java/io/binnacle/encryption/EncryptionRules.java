@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 
 /// Tells which resources a configuration encrypts, and for which it has keys. Resources are named
 /// as in the configuration, such as `secrets` or `*.apps`. Immutable.
-public final class ProviderRules {
+public final class EncryptionRules {
   private final Map<ResourceName, List<EncryptionProvider>> providers;
 
-  ProviderRules(Map<ResourceName, List<EncryptionProvider>> providers) {
+  EncryptionRules(Map<ResourceName, List<EncryptionProvider>> providers) {
     this.providers = Map.copyOf(providers);
   }
 
@@ -25,7 +25,7 @@ public final class ProviderRules {
   /// Returns those of the resources for which there is no provider with a key.
   public List<String> withoutKeys(List<String> resources) {
     return resources.stream()
-        .filter(name -> providersOf(name).stream().noneMatch(ProviderRules::isKey))
+        .filter(name -> providersOf(name).stream().noneMatch(EncryptionRules::isKey))
         .toList();
   }
 
