@@ -53,13 +53,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has a damaged or unwritable file that it has not repaired"
-          action: "Run binnacle doctor to see the file, and take a backup. See docs/operations/damaged-files.md."
+          action: "Run binnacle doctor to see the file, and take a backup. See docs/operations/recovery.md#if-a-file-is-damaged."
       - alert: StoreFileRepaired
         expr: binnacle_storage_file_problems{state="repaired"} > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has repaired a file, so its disk may be failing"
-          action: "Run binnacle doctor to see the file, and check the disk. See docs/operations/damaged-files.md."
+          action: "Run binnacle doctor to see the file, and check the disk. See docs/operations/recovery.md#if-a-file-is-damaged."
       - alert: ScrubOverdue
         # The timestamp is 0 until the first scrub, which takes about 4 minutes per GiB.
         expr: time() - binnacle_storage_scrub_last_completion_timestamp_seconds > 12 * 3600
@@ -160,7 +160,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The newest backup is {{ $value | humanizeDuration }} old"
-          action: "Check the server's log for backup failures. See docs/operations/backup-and-restore.md."
+          action: "Check the server's log for backup failures. See docs/operations/backup.md."
       - alert: BackupFails
         expr: binnacle_doctor_findings{check="backup"} > 0
         for: 10m
@@ -195,7 +195,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A shared key is damaged, or differs between the servers"
-          action: "Run binnacle doctor before you restart any server. See docs/operations/damaged-files.md."
+          action: "Run binnacle doctor before you restart any server. See docs/operations/recovery.md#if-a-key-is-lost."
       - alert: MemberUnhealthy
         expr: max by (job, check) (binnacle_doctor_findings{check=~"member|lag"}) > 0
         for: 5m

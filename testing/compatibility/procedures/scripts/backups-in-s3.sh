@@ -12,7 +12,7 @@ holds() { quietly diff <(printf '%s\n' "$@" | sort) <(ls "$stored"); }
 
 (umask 077; openssl rand -base64 32 > backup.key)
 cp backup.key etc/binnacle
-page operations/backups-in-s3
+page operations/backup
 hook=etc/binnacle/upload-backup
 save 'deletefile' "$hook" "-\$keep=-3"
 chmod +x "$hook"
@@ -51,9 +51,9 @@ run 'lsf --recursive'
 name=$(grep --invert-match '^earlier/' "$OUTPUT" | tail --lines=2 | head --lines=1 | cut --delimiter=';' --fields=1)
 run 'PREFIX/NAME' "/NAME=/$name"
 
-page operations/disaster-recovery
-run 'binnacle verify'
+run 'binnacle verify FILE'
 sample 'encrypted, includes the PKI'
+page operations/recovery
 run 'binnacle restore'
 run 'binnacle server --config='
 prints "$(echo -n before | base64)" kubectl --kubeconfig NEW/admin.kubeconfig get secret kept -o yaml

@@ -64,7 +64,7 @@ prints 'api.example.com' kubectl --kubeconfig all.kubeconfig cluster-info
 prints 'ann' kubectl --kubeconfig ann.kubeconfig auth whoami
 
 # A new cluster starts from a backup.
-page operations/disaster-recovery
+page operations/recovery
 quietly kubectl create configmap kept
 quietly binnacle backup FILE --data-dir DATA --include-keys=false
 stop

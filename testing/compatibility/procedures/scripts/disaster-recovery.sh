@@ -1,5 +1,5 @@
 # A cluster with scheduled backups, whose hook fails until the other site exists.
-page operations/backup-and-restore
+page operations/backup
 (umask 077; openssl rand -base64 32 > backup.key)
 cp backup.key etc/binnacle
 save '/offsite/' etc/binnacle/hook
@@ -37,9 +37,9 @@ cp "${copies[1]}" FILE
 stop
 rm -r DATA backups etc/binnacle/* var
 
-page operations/disaster-recovery
-run 'binnacle verify'
+run 'binnacle verify FILE'
 sample 'encrypted, includes the PKI'
+page operations/recovery
 run 'binnacle restore'
 sample 'NEW: restored the PKI'
 sample 'NEW: restored the settings; review them, then run: binnacle server --config NEW/restored-config/binnacle.yaml'

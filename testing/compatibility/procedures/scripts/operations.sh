@@ -11,7 +11,7 @@ prints 'services/default/far' kubectl get ipaddresses
 quietly kubectl delete servicecidr more --wait=false
 eventually prints 'Terminating' kubectl get servicecidr more -o 'jsonpath={.status.conditions}'
 
-page operations/backup-and-restore
+page operations/backup
 quietly kubectl create secret generic kept --from-literal=word=before
 run '> backup.key'
 run 'binnacle backup FILE --data-dir DATA --key-file'
@@ -38,7 +38,7 @@ printed 'defragmented'
 
 stop
 quietly binnacle verify DATA
-page operations/disaster-recovery
+page operations/recovery
 run 'binnacle restore'
 sample 'NEW: restored revision'
 quietly binnacle server --name a --data-dir NEW

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Clusters with default settings lose their disks, and come back by
-/// `docs/operations/disaster-recovery.md`.
+/// `docs/operations/recovery.md`.
 class DisasterRecoveryIT {
   private static final String OBJECTS = "/api/v1/namespaces/default/";
   private static final String THREE_SERVERS = "three servers";

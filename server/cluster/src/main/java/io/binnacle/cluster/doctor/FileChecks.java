@@ -24,7 +24,7 @@ import java.util.Optional;
 /// The checks of a server's files, which work whether or not the server runs.
 public final class FileChecks {
   /// The store describes each problem together with its remedy, so only the background is left.
-  public static final String DAMAGE_REMEDY = "see docs/operations/damaged-files.md";
+  public static final String DAMAGE_REMEDY = "see docs/operations/recovery.md#if-a-file-is-damaged";
 
   private static final long MEBIBYTE = 1 << 20;
   private static final long LOW_DISK_BYTES = 1024 * MEBIBYTE;
