@@ -1,21 +1,15 @@
 export KUBECONFIG=$HOME/.kube/config BINNACLE_CLUSTERS_DIR=$WORK/clusters
-page guides/local-clusters
-run 'kubectl get nodes'
-printed 'hollow-0'
+page getting-started/local-cluster
+run 'cluster create'
+prints 'hollow-0' kubectl get nodes
 run 'create --name staging'
-prints 'binnacle-staging' kubectl config current-context
-run 'cluster list'
 sample 'NAME     STATUS   NODES  PORT   CONTEXT'
+prints 'binnacle-staging' kubectl config current-context
 run 'cluster stop'
-run 'cluster scale'
+prints 'binnacle is ready at' binnacle cluster logs --name staging
 prints 'hollow-4' kubectl get nodes
-run 'cluster logs'
-printed 'binnacle is ready at'
 run 'snapshot save'
-run 'snapshot restore'
-run 'snapshot list'
 printed 'deleted snapshot "baseline"'
-run 'status --context'
 refuses 'select a cluster with --context default' binnacle backup wrong.backup --name default
 prints 'serving' binnacle status --name staging
 run 'cluster kubeconfig'
@@ -28,6 +22,7 @@ quietly binnacle cluster start --name staging
 quietly kubectl delete deployment web
 quietly binnacle cluster snapshot restore stopped --name staging
 quietly kubectl get deployment web
+quietly binnacle cluster delete --name staging
 run 'cluster delete'
 
 # A cluster starts without its manifests, and with a kubeconfig that is a mount point.
