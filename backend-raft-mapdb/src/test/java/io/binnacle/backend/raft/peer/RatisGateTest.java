@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.peer;
 
+import java.util.stream.Stream;
 import static io.binnacle.backend.raft.peer.ScriptedMember.at;
 import static io.binnacle.backend.raft.peer.ScriptedMember.entry;
 import static io.binnacle.testing.Polling.eventually;
@@ -160,15 +161,54 @@ class RatisGateTest {
       resume.complete(true);
 
       assertThat(vote.get()).isTrue();
-      Path file =
-          b.division()
-              .getRaftStorage()
-              .getStorageDir()
-              .getCurrentDir()
-              .toPath()
-              .resolve("raft-meta");
-      assertThat(Files.readString(file)).containsPattern("(?m)^term=1\\d\\d$");
+      assertThat(termFile(b)).content().containsPattern("(?m)^term=1\\d\\d$");
     }
+  }
+
+  @Test
+  void noElectionStartsWhileALeadersLaterTermIsOnItsWayToRatis() throws Exception {
+    CompletableFuture<Boolean> resume = new CompletableFuture<>();
+    try (ScriptedMember b =
+            new ScriptedMember(
+                directory,
+                MemberIdentity.Origin.VOTER,
+                Duration.ofSeconds(2),
+                new GrantingPreVotes());
+        RatisLogHook saving =
+            new RatisLogHook(
+                place ->
+                    place.startsWith(b.division().getMemberId() + "-LeaderElection")
+                        && place.contains("FileUtils"),
+                resume::join)) {
+      b.append(b.entries("a", 1, entry(1, 0, "abc")));
+      Runnable stall =
+          () -> eventually("an election is due", () -> saving.isReached() || isTimerBlocked(b));
+      Background<AppendEntriesReplyProto> append =
+          Background.start(
+              () -> {
+                Thread gate = Thread.currentThread();
+                try (RatisLogHook _ =
+                    new RatisLogHook(
+                        place -> Thread.currentThread() == gate && place.contains("RaftServer"),
+                        stall)) {
+                  return b.append(b.entries("c", 100).setPreviousLog(at(1, 0)));
+                }
+              });
+      append.awaitEndOr("CompletableFuture.join");
+      resume.complete(true);
+
+      assertThat(append.get().getResult()).isEqualTo(AppendResult.SUCCESS);
+      assertThat(termFile(b)).content().containsPattern("(?m)^term=1\\d\\d$");
+    }
+  }
+
+  private static Path termFile(ScriptedMember b) {
+    return b.division()
+        .getRaftStorage()
+        .getStorageDir()
+        .getCurrentDir()
+        .toPath()
+        .resolve("raft-meta");
   }
 
   @Test
@@ -193,12 +233,18 @@ class RatisGateTest {
   }
 
   private static boolean isTimerAsleep(ScriptedMember b) {
+    return timerStates(b).anyMatch(state -> state != Thread.State.BLOCKED);
+  }
+
+  private static boolean isTimerBlocked(ScriptedMember b) {
+    return timerStates(b).anyMatch(state -> state == Thread.State.BLOCKED);
+  }
+
+  private static Stream<Thread.State> timerStates(ScriptedMember b) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> b.division().getThreadGroup().equals(thread.getThreadGroup()))
-        .anyMatch(
-            thread ->
-                thread.getName().endsWith("FollowerState")
-                    && thread.getState() != Thread.State.BLOCKED);
+        .filter(thread -> thread.getName().endsWith("FollowerState"))
+        .map(Thread::getState);
   }
 
   @Test

@@ -1,9 +1,16 @@
 package io.binnacle.backend.raft.peer.ratis;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.Optional;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -37,10 +44,25 @@ final class FollowerTransition {
   ///
   /// @return false if Ratis knows a later term, or another leader of this one
   boolean follow(RaftRpcRequestProto leader, long term) throws IOException {
-    if (term > status.term()) {
+    while (true) {
+      Optional<CompletableFuture<AppendEntriesReplyProto>> reply = tryEnter(leader, term);
+      if (reply.isPresent()) {
+        return await(reply.get()).getResult() != AppendResult.NOT_LEADER;
+      }
       endElection();
     }
-    return sendHeartbeat(leader, term);
+  }
+
+  /// Under the monitor, no election can start and save its term over this one.
+  ///
+  /// @return empty if an election of an earlier term must end first
+  private Optional<CompletableFuture<AppendEntriesReplyProto>> tryEnter(
+      RaftRpcRequestProto leader, long term) throws IOException {
+    synchronized (division) {
+      return term > status.term() && info.isCandidate()
+          ? Optional.empty()
+          : Optional.of(sendHeartbeat(leader, term));
+    }
   }
 
   /// Ends this member's own election, if there is one, and keeps the term.
@@ -53,19 +75,32 @@ final class FollowerTransition {
     while (info.isCandidate()) {
       RaftPeerId leader =
           Objects.requireNonNullElse(info.getLeaderId(), RaftPeerId.valueOf(RaftStatus.NOBODY));
-      boolean _ =
-          sendHeartbeat(
-              RaftMessages.head(leader, division.getId(), division.getMemberId().getGroupId()),
-              status.term());
+      RaftRpcRequestProto sender =
+          RaftMessages.head(leader, division.getId(), division.getMemberId().getGroupId());
+      var _ = await(sendHeartbeat(sender, status.term()));
     }
   }
 
-  private boolean sendHeartbeat(RaftRpcRequestProto leader, long term) throws IOException {
+  /// Changes the role and the term at once; the reply follows when the former role has ended.
+  ///
+  /// The heartbeat follows an entry that no log has. If it fitted the log, Ratis would wait for the
+  /// threads of the former role before it returned.
+  private CompletableFuture<AppendEntriesReplyProto> sendHeartbeat(
+      RaftRpcRequestProto leader, long term) throws IOException {
+    TermIndexProto.Builder missing =
+        TermIndexProto.newBuilder().setTerm(term).setIndex(Long.MAX_VALUE);
     return division
-            .getRaftServer()
-            .appendEntries(RaftMessages.heartbeat(leader, term).build())
-            .getResult()
-        == AppendResult.SUCCESS;
+        .getRaftServer()
+        .appendEntriesAsync(RaftMessages.heartbeat(leader, term).setPreviousLog(missing).build());
+  }
+
+  private static AppendEntriesReplyProto await(CompletableFuture<AppendEntriesReplyProto> reply)
+      throws IOException {
+    try {
+      return reply.join();
+    } catch (CompletionException e) {
+      throw IOUtils.asIOException(JavaUtils.unwrapCompletionException(e));
+    }
   }
 
   /// Must be called before a configuration reaches Ratis. If that promotes a learner, Ratis holds
