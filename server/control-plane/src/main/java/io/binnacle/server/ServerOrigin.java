@@ -1,5 +1,7 @@
 package io.binnacle.server;
 
+import io.binnacle.apis.token.ExternalSigner;
+import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kinds.localprocess.LocalPort;
@@ -47,6 +49,16 @@ sealed interface ServerOrigin {
     return Map.of();
   }
 
+  /// Forks share these keys, so only the server that has opened them closes the signer.
+  private static ServerKeys open(ServerOptions options, IssuedKeys issued, ServerRuntime runtime)
+      throws SpiException {
+    ServerKeys keys = ServerKeys.open(options, issued, runtime.fileWatcher());
+    if (keys.tokenSigner() instanceof ExternalSigner signer) {
+      runtime.lifecycle().closeAt(ShutdownStage.EXTENSIONS, signer);
+    }
+    return keys;
+  }
+
   /// A server with the store that its options configure.
   record Configured() implements ServerOrigin {
     @Override
@@ -58,7 +70,7 @@ sealed interface ServerOrigin {
       if (options.maintenance().hasGeneratedBackupKey()) {
         createBackupKey(issued.directory(), runtime.clock());
       }
-      return ServerKeys.open(options, issued, runtime.fileWatcher());
+      return open(options, issued, runtime);
     }
 
     /// A failure is only logged, so that an upgraded server with a full disk still starts.
@@ -104,7 +116,7 @@ sealed interface ServerOrigin {
       implements ServerOrigin {
     @Override
     public ServerKeys openKeys(ServerOptions options, ServerRuntime runtime) throws SpiException {
-      return ServerKeys.open(options, keys, runtime.fileWatcher());
+      return open(options, keys, runtime);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.binnacle.apis.token;
 
+import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.apimachinery.cache.LogRateLimiter;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /// Has tokens signed by another process, through Kubernetes' gRPC service `ExternalJWTSigner`. The
 /// server then has no key with which it could sign them.
-public final class ExternalSigner implements TokenSigner {
+public final class ExternalSigner implements TokenSigner, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ExternalSigner.class);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -56,6 +57,34 @@ public final class ExternalSigner implements TokenSigner {
   interface Service {
     ProtobufMessage call(String method, ProtobufMessage.Builder request)
         throws SpiException, MalformedException;
+
+    default void close() {}
+  }
+
+  private static final class GrpcService implements Service {
+    private final GrpcClient client;
+    private final GrpcConnection signing;
+
+    GrpcService(GrpcClient client) throws GrpcException {
+      this.client = client;
+      this.signing = client.connect();
+    }
+
+    /// Only `Sign` waits for a signer that restarts. Without it, the earlier keys stay in use.
+    @Override
+    public ProtobufMessage call(String method, ProtobufMessage.Builder request)
+        throws SpiException, MalformedException {
+      String path = "/v1.ExternalJWTSigner/" + method;
+      return ProtobufMessage.read(
+          method.equals("Sign")
+              ? signing.callWhenReachable(path, request.toBytes())
+              : client.call(path, request.toBytes()));
+    }
+
+    @Override
+    public void close() {
+      signing.close();
+    }
   }
 
   private ExternalSigner(Service service, ServerTime time, long maxSeconds, ExternalKeys keys) {
@@ -72,12 +101,13 @@ public final class ExternalSigner implements TokenSigner {
   /// @throws SpiException if it does not respond in time, or cannot sign the configured tokens
   public static ExternalSigner connect(Path socket, TokenSettings settings, ServerTime time)
       throws SpiException {
-    GrpcClient client = new GrpcClient(socket, CALL_TIMEOUT);
-    return connect(
-        (method, request) ->
-            ProtobufMessage.read(client.call("/v1.ExternalJWTSigner/" + method, request.toBytes())),
-        settings,
-        time);
+    Service service = new GrpcService(new GrpcClient(socket, CALL_TIMEOUT));
+    try {
+      return connect(service, settings, time);
+    } catch (SpiException e) {
+      service.close();
+      throw e;
+    }
   }
 
   static ExternalSigner connect(Service service, TokenSettings settings, ServerTime time)
@@ -259,5 +289,10 @@ public final class ExternalSigner implements TokenSigner {
   @Override
   public long maxSeconds() {
     return maxSeconds;
+  }
+
+  @Override
+  public void close() {
+    service.close();
   }
 }

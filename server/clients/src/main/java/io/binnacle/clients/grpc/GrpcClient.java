@@ -1,9 +1,6 @@
 package io.binnacle.clients.grpc;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -20,21 +17,12 @@ import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Calls the methods of a gRPC service over a Unix socket or TCP. Thread-safe; blocks.
 ///
-/// Each call opens its own connection and thread. Calls are rare, and this way a client needs no
-/// closing when its configuration is reloaded, and reaches a restarted service without a reconnect
-/// backoff.
+/// Each [#call] opens its own connection, so a client needs no closing when its configuration is
+/// reloaded. For frequent calls, use [#connect].
 public final class GrpcClient {
-  /// Added to the timeout of the process' first call, which loads gRPC and Netty. That can take two
-  /// seconds on a busy machine, and is not the service's fault.
-  private static final Duration CLASS_LOADING_TIME = Duration.ofSeconds(3);
-
-  private static final AtomicBoolean IS_LOADED = new AtomicBoolean();
-
   private final SocketAddress address;
   private final Duration timeout;
 
@@ -52,26 +40,17 @@ public final class GrpcClient {
   ///
   /// @param method such as `/v2.KeyManagementService/Status`
   public byte[] call(String method, byte[] message) throws GrpcException {
+    try (GrpcConnection connection = connect()) {
+      return connection.call(method, message);
+    }
+  }
+
+  /// Returns at once; the first call connects.
+  public GrpcConnection connect() throws GrpcException {
     NettyChannelBuilder builder = newChannel().usePlaintext().disableRetry().directExecutor();
     EventLoopGroup eventLoop = newEventLoop("grpc-client");
-    ManagedChannel channel = builder.eventLoopGroup(eventLoop).build();
-    Duration limit = IS_LOADED.get() ? timeout : timeout.plus(CLASS_LOADING_TIME);
-    try {
-      ClientCall<byte[], byte[]> call =
-          channel.newCall(
-              descriptor(method, MethodDescriptor.MethodType.UNARY),
-              CallOptions.DEFAULT.withDeadlineAfter(limit));
-      UnaryResponse response = new UnaryResponse(service());
-      call.start(response, new Metadata());
-      // One more than expected, so that a second message is an error and not a timeout.
-      call.request(2);
-      call.sendMessage(message);
-      call.halfClose();
-      return response.await();
-    } finally {
-      IS_LOADED.set(true);
-      close(channel, eventLoop);
-    }
+    return new GrpcConnection(
+        builder.eventLoopGroup(eventLoop).build(), eventLoop, service(), timeout);
   }
 
   /// Starts a call in which both sides send messages, and which has no timeout. Returns at once.
@@ -97,18 +76,6 @@ public final class GrpcClient {
   private static EventLoopGroup newEventLoop(String name) {
     return new MultiThreadIoEventLoopGroup(
         1, new DefaultThreadFactory(name, /* daemon= */ true), NioIoHandler.newFactory());
-  }
-
-  /// The channel needs its event loop until it has terminated.
-  private static void close(ManagedChannel channel, EventLoopGroup eventLoop) {
-    try {
-      var _ = channel.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
-      var _ = eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      // The default quiet period lets the channel finish.
-      var _ = eventLoop.shutdownGracefully();
-    }
   }
 
   private NettyChannelBuilder newChannel() throws GrpcException {
@@ -139,7 +106,7 @@ public final class GrpcClient {
         : address.toString();
   }
 
-  private static MethodDescriptor<byte[], byte[]> descriptor(
+  static MethodDescriptor<byte[], byte[]> descriptor(
       String method, MethodDescriptor.MethodType type) {
     return MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
         .setType(type)

@@ -30,7 +30,8 @@ public final class FakeGrpcService implements AutoCloseable {
   /// Not in the usual temporary directory of tests: the path of a socket must be short.
   private final Path socket = Files.createTempDirectory("grpc").resolve("s");
 
-  private final Server server;
+  private final Handler handler;
+  private Server server;
 
   /// Returns the response messages of a call, or throws its status.
   public interface Handler {
@@ -38,15 +39,29 @@ public final class FakeGrpcService implements AutoCloseable {
   }
 
   public FakeGrpcService(Handler handler) throws IOException {
-    server =
-        NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
-            .channelType(NioServerDomainSocketChannel.class)
-            .withChildOption(ChannelOption.SO_KEEPALIVE, null)
-            .bossEventLoopGroup(EVENT_LOOP)
-            .workerEventLoopGroup(EVENT_LOOP)
-            .fallbackHandlerRegistry(new AllMethods(handler))
-            .build()
-            .start();
+    this.handler = handler;
+    server = listen();
+  }
+
+  /// Ends all connections, and removes the socket.
+  public void stop() throws IOException, InterruptedException {
+    server.shutdownNow().awaitTermination();
+    Files.deleteIfExists(socket);
+  }
+
+  public void startAgain() throws IOException {
+    server = listen();
+  }
+
+  private Server listen() throws IOException {
+    return NettyServerBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+        .channelType(NioServerDomainSocketChannel.class)
+        .withChildOption(ChannelOption.SO_KEEPALIVE, null)
+        .bossEventLoopGroup(EVENT_LOOP)
+        .workerEventLoopGroup(EVENT_LOOP)
+        .fallbackHandlerRegistry(new AllMethods(handler))
+        .build()
+        .start();
   }
 
   public Path socket() {

@@ -1,5 +1,7 @@
 package io.binnacle.clients.grpc;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,6 +154,47 @@ class GrpcClientTest {
     try (SocketChannel _ = server.accept()) {
       caller.interrupt();
       assertThatThrownBy(call::get).hasMessageContaining("code = Canceled");
+    }
+  }
+
+  @Test
+  void aCallWaitsForAServiceThatRestarts() throws Exception {
+    byte[] message = {7};
+    try (FakeGrpcService service = new FakeGrpcService((_, request) -> List.of(request));
+        GrpcConnection connection =
+            new GrpcClient(service.socket(), Duration.ofMinutes(2)).connect()) {
+      assertThat(connection.callWhenReachable("/a.B/C", message)).isEqualTo(message);
+      service.stop();
+      FutureTask<byte[]> call =
+          new FutureTask<>(() -> connection.callWhenReachable("/a.B/C", message));
+      Thread caller = Thread.startVirtualThread(call);
+      Polling.eventually(() -> call.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+
+      service.startAgain();
+      assertThat(call.get()).isEqualTo(message);
+    }
+  }
+
+  @Test
+  void anErrorOfTheServiceIsNotRetried() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    FakeGrpcService.Handler failing =
+        (_, _) -> {
+          throw Status.UNAVAILABLE.withDescription("call " + calls.incrementAndGet()).asException();
+        };
+    try (FakeGrpcService service = new FakeGrpcService(failing);
+        GrpcConnection connection = new GrpcClient(service.socket(), PATIENCE).connect()) {
+      assertThatThrownBy(() -> connection.callWhenReachable("/a.B/C", new byte[0]))
+          .hasMessageEndingWith("call 1");
+    }
+  }
+
+  @Test
+  void theWaitForAMissingServiceEndsAtTheTimeout() throws Exception {
+    try (GrpcConnection connection =
+        new GrpcClient(directory.resolve("none"), Duration.ofMillis(500)).connect()) {
+      assertThatThrownBy(() -> connection.callWhenReachable("/a.B/C", new byte[0]))
+          .isInstanceOf(GrpcException.class);
     }
   }
 

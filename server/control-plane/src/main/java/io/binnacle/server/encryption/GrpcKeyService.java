@@ -1,5 +1,6 @@
 package io.binnacle.server.encryption;
 
+import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.clients.grpc.GrpcClient;
@@ -73,7 +74,7 @@ final class GrpcKeyService implements KeyService {
     long start = System.nanoTime();
     String path = SERVICE + method;
     try {
-      ProtobufMessage response = ProtobufMessage.read(client.call(path, request.toBytes()));
+      ProtobufMessage response = ProtobufMessage.read(send(path, request.toBytes()));
       metrics.recordProviderCall(name, path, "OK", start);
       return response;
     } catch (GrpcException e) {
@@ -81,6 +82,16 @@ final class GrpcKeyService implements KeyService {
       throw e;
     } catch (MalformedException e) {
       throw failure("the response is not protobuf: " + e.getMessage());
+    }
+  }
+
+  /// A request waits for a plugin that restarts. A health check reports it at once.
+  private byte[] send(String path, byte[] request) throws GrpcException {
+    if (path.equals(SERVICE + "Status")) {
+      return client.call(path, request);
+    }
+    try (GrpcConnection connection = client.connect()) {
+      return connection.callWhenReachable(path, request);
     }
   }
 
