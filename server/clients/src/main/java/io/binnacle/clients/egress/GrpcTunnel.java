@@ -143,12 +143,6 @@ final class GrpcTunnel {
       return count;
     }
 
-    /// Counts the end of the connection too, so that a pool does not take it for an idle one.
-    @Override
-    public int available() {
-      return unread.hasRemaining() ? unread.remaining() : hasEnded || stream.canReceive() ? 1 : 0;
-    }
-
     /// Returns false at the end of the connection.
     private boolean awaitData() throws IOException {
       while (!unread.hasRemaining() && !hasEnded) {

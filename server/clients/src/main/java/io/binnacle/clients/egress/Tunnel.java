@@ -28,6 +28,9 @@ public final class Tunnel implements Dialer {
   /// Without further connections, nothing would show that the failure is over.
   private static final Duration FAILURE_REPORTED_FOR = Duration.ofMinutes(5);
 
+  /// As in kube-apiserver's client for the mode GRPC.
+  private static final Duration UNREAD_TIMEOUT = Duration.ofSeconds(10);
+
   private final String selection;
   private final Transport transport;
   private volatile Optional<Failure> lastFailure = Optional.empty();
@@ -55,7 +58,7 @@ public final class Tunnel implements Dialer {
               : connect(backend, timeout, cancellation);
       lastFailure = Optional.empty();
       lastDialSucceeded = true;
-      return socket;
+      return ReadAhead.of(socket, backend, UNREAD_TIMEOUT);
     } catch (IOException | SpiException e) {
       String message =
           "proxy error from "

@@ -95,11 +95,6 @@ public final class GrpcStream implements AutoCloseable {
     return Optional.empty();
   }
 
-  /// Whether [#receive] would not wait.
-  public synchronized boolean canReceive() {
-    return !received.isEmpty() || end.isPresent() || isClosed;
-  }
-
   /// Waits for a condition, or for the end of the call.
   private synchronized void await(BooleanSupplier condition) throws IOException {
     try {

@@ -1,5 +1,7 @@
 package io.binnacle.clients.egress;
 
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,6 +88,29 @@ class TunnelTest {
       assertThat(socket.getInputStream()).hasContent("greeting");
     }
     assertThat(request.get()).isEqualTo("CONNECT node-1:10250 HTTP/1.1");
+  }
+
+  @Test
+  void aTunnelThatIsNotReadIsClosedAndItsUserGetsAnError() throws Exception {
+    FutureTask<Void> sending =
+        new FutureTask<>(
+            () -> {
+              try (Socket client = proxy.accept()) {
+                OutputStream out = client.getOutputStream();
+                out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                while (true) {
+                  out.write(new byte[1 << 16]);
+                }
+              }
+            });
+    Thread.ofVirtual().start(sending);
+
+    try (Socket socket = connectTunnel().dial(BACKEND, PATIENCE, _ -> {})) {
+      assertThatThrownBy(() -> sending.get(2, TimeUnit.MINUTES))
+          .hasCauseInstanceOf(IOException.class);
+      assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
+          .hasMessage("the tunnel to node-1:10250 was closed, because it was not read for 10 s");
+    }
   }
 
   @Test
