@@ -1,5 +1,10 @@
 package io.binnacle.backend.postgres;
 
+import java.util.ArrayList;
+import org.postgresql.core.BaseConnection;
+import java.util.Collections;
+import java.util.stream.IntStream;
+import java.util.List;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.HostSpec;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
 
 /// Opens connections to the configured database, with the settings that the store depends on.
@@ -24,6 +30,10 @@ final class ConnectionSource extends PGSimpleDataSource {
 
   /// The `application_name` of the sessions of all servers, in all releases.
   static final String APPLICATION = "binnacle";
+
+  /// What a host that drops packets delays a login by. The driver's 10 seconds would outlast the
+  /// server's row in the [LeaderElection].
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String VERIFY_FULL = "verify-full";
 
@@ -78,6 +88,9 @@ final class ConnectionSource extends PGSimpleDataSource {
     // A standby may lack acknowledged commits.
     setTargetServerType("primary");
     setSocketTimeout((int) SILENCE.toSeconds());
+    if (!config.url().matches(".*[?&]connectTimeout=.*")) {
+      setConnectTimeout((int) CONNECT_TIMEOUT.toSeconds());
+    }
     setTcpKeepAlive(true);
     // The details of an error quote the row, which may be a Secret.
     setLogServerErrorDetail(false);
@@ -103,6 +116,7 @@ final class ConnectionSource extends PGSimpleDataSource {
   private Connection openSession() throws SQLException {
     Connection connection = logIn();
     try {
+      tryFirst(connection.unwrap(BaseConnection.class).getQueryExecutor().getHostSpec());
       Transaction session = new Transaction(connection);
       session.execute(SESSION_SETTINGS);
       if (searchPath.isPresent()) {
@@ -113,6 +127,29 @@ final class ConnectionSource extends PGSimpleDataSource {
       connection.close();
       throw e;
     }
+  }
+
+  /// Rotates the list of hosts. The driver forgets a failure within seconds, so each later login
+  /// would wait again for all the dead hosts in front of the primary.
+  private synchronized void tryFirst(HostSpec primary) {
+    List<String> hosts = new ArrayList<>(List.of(getServerNames()));
+    List<Integer> ports = new ArrayList<>(IntStream.of(getPortNumbers()).boxed().toList());
+    int position =
+        IntStream.range(0, hosts.size())
+            .filter(
+                i -> hosts.get(i).equals(primary.getHost()) && ports.get(i) == primary.getPort())
+            .findFirst()
+            .orElse(0);
+    Collections.rotate(hosts, -position);
+    Collections.rotate(ports, -position);
+    setServerNames(hosts.toArray(String[]::new));
+    setPortNumbers(ports.stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  /// Each login reads the hosts and their ports here, and must not see half a rotation.
+  @Override
+  public synchronized String getUrl() {
+    return super.getUrl();
   }
 
   /// Reads the password for each connection, so that it can be rotated without a restart.

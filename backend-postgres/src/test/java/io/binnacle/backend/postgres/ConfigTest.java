@@ -40,6 +40,14 @@ class ConfigTest {
         .hasMessage("url must have the form jdbc:postgresql://HOST/DATABASE?user=NAME");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 2", "?connectTimeout=10, 10", "?user=a&connectTimeout=0, 0"})
+  void aDeadHostIsGivenUpBeforeTheServersRowExpires(String parameters, int seconds) {
+    String url = "jdbc:postgresql://a,b/binnacle" + parameters;
+    assertThat(new ConnectionSource(config(url, Optional.empty())).getConnectTimeout())
+        .isEqualTo(seconds);
+  }
+
   @Test
   void aMissingPasswordFileIsFoundWithoutConnecting(@TempDir Path folder) {
     Path file = folder.resolve("missing");
