@@ -1,5 +1,9 @@
-# Raising it adds members. After lowering it, remove the former members with "binnacle member remove".
+# Raising it adds members. Before lowering it, remove the last members with "binnacle member remove".
 replicas: 3
+
+# Holds a rollout while a server is down, with a ValidatingAdmissionPolicy. Disable it if you may not create
+# cluster-wide objects; then upgrade only while all Pods are ready.
+guardRollouts: true
 
 image:
   # Required: where you have pushed the image.
@@ -25,6 +29,7 @@ service:
   type: ClusterIP
   annotations: {}
 
+# The sizes and the storage classes, also of backups, are fixed at installation. The guide shows how to grow a volume.
 persistence:
   size: 10Gi
   # Empty for the default StorageClass.

@@ -1,3 +1,12 @@
+{{- $hasOwnBackupVolumes := and .Values.backups.enabled (not .Values.backups.existingClaim) }}
+{{- /* Kubernetes forbids a change of the claim templates, so a release keeps those that it has. */}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+{{- $hasTemplate := eq (len .spec.volumeClaimTemplates) 2 }}
+{{- if and $hasOwnBackupVolumes (not $hasTemplate) }}
+{{- fail "this release was installed without backup volumes, and a StatefulSet cannot add them; set backups.existingClaim" }}
+{{- end }}
+{{- $hasOwnBackupVolumes = $hasTemplate }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -6,7 +15,7 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ .Release.Name }}-peers
-  # No server is ready before others run. Updates still go one by one.
+  # No server is ready before others run. With guardRollouts, updates go one by one even if a server is down.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
@@ -88,7 +97,7 @@ spec:
         - {name: secrets, mountPath: /etc/binnacle/secrets, readOnly: true}
         - {name: tmp, mountPath: /tmp}
         {{- if .Values.backups.enabled }}
-        - {name: backups, mountPath: /var/backups/binnacle}
+        - {name: {{ .Values.backups.existingClaim | empty | ternary "backups" "shared-backups" }}, mountPath: /var/backups/binnacle}
         {{- end }}
       volumes:
       - name: config
@@ -101,7 +110,7 @@ spec:
       - name: tmp
         emptyDir: {}
       {{- if and .Values.backups.enabled .Values.backups.existingClaim }}
-      - name: backups
+      - name: shared-backups
         persistentVolumeClaim:
           claimName: {{ .Values.backups.existingClaim | quote }}
       {{- end }}
@@ -109,7 +118,7 @@ spec:
   - metadata:
       name: data
     spec: {{- include "binnacle.claim" .Values.persistence | nindent 6 }}
-  {{- if and .Values.backups.enabled (not .Values.backups.existingClaim) }}
+  {{- if $hasOwnBackupVolumes }}
   - metadata:
       name: backups
     spec: {{- include "binnacle.claim" .Values.backups | nindent 6 }}

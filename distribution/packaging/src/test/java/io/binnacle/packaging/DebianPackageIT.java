@@ -64,6 +64,7 @@ class DebianPackageIT {
           "a ready Node", () -> machine.shell(KUBECTL + "get nodes").contains(" Ready "));
       server.stop();
 
+      checkUpgradeWithoutQuorum(machine);
       machine.shell("systemctl enable binnacle");
       machine.apt("purge binnacle");
       machine.shell("test -s /var/lib/binnacle/pki/ca.key");
@@ -88,7 +89,21 @@ class DebianPackageIT {
             + " s/^#cluster-secret/cluster-secret/' /etc/binnacle/binnacle.yaml");
   }
 
+  /// systemd does not run here, so a script stands in for the restart that never ends.
+  private static void checkUpgradeWithoutQuorum(Machine machine) throws Exception {
+    machine.shell(
+        "mkdir -p /run/systemd/system /tmp/bin && echo 'sleep infinity' > /tmp/bin/deb-systemd-invoke"
+            + " && chmod +x /tmp/bin/deb-systemd-invoke");
+    assertThat(
+            machine.shell(
+                "PATH=/tmp/bin:$PATH /var/lib/dpkg/info/binnacle.postinst configure 0.6.0 2>&1"))
+        .contains("binnacle.service is not ready");
+    machine.shell("rm -r /run/systemd /tmp/bin");
+  }
+
   private static void checkInstalledFiles(Machine machine) throws Exception {
+    assertThat(machine.shell("cat " + UNIT).lines())
+        .contains("RequiresMountsFor=/var/lib/binnacle");
     assertThat(machine.shell("systemd-analyze verify --man=no " + UNIT + " 2>&1"))
         .doesNotContain("binnacle");
     // In tenths; 100 is a service without any protection.
