@@ -4,7 +4,7 @@ mount --bind hosts /etc/hosts
 page operations/high-availability
 run 'openssl rand'
 cp cluster-secret etc/binnacle
-page operations/install
+page operations/packages
 save 'cluster-secret-file' binnacle.yaml
 
 # start N: the machines share a network and a file system here, so each needs an address and a directory of its own.

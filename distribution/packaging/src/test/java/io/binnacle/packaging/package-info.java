@@ -1,4 +1,4 @@
-/// Installs or unpacks what the module builds, and runs it as `docs/operations/install.md` says.
+/// Installs or unpacks what the module builds, and runs it as `docs/operations/packages.md` says.
 /// The tests need root, for namespaces in which nothing reaches this machine's own system.
 @NullMarked
 package io.binnacle.packaging;
