@@ -3,23 +3,16 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
-import io.binnacle.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,31 +51,6 @@ class RequiredLibrariesIT {
           .singleElement()
           .matches(field -> !field.flags().has(AccessFlag.FINAL));
     }
-  }
-
-  @Test
-  @Tag(Tier.FULL)
-  void aServerLoadsJacksonAndCaffeineOnlyAfterItIsReady(@TempDir Path folder) throws Exception {
-    // Without an AOT cache, whose classes are all loaded at once.
-    List<String> java =
-        new ArrayList<>(List.of(JarProcess.java(), "-Xlog:class+load:file=classes"));
-    java.addAll(JarServer.SHORT_LIVED);
-    Map<String, String> environment = Map.of("BINNACLE_FAST_START", "false");
-    try (JarProcess server =
-            JarProcess.launch(
-                java, folder, environment, "dev", "--secure-port=0", "--data-dir=data");
-        AdminClient admin = server.admin()) {
-      assertThat(loadedLateClasses(folder)).isEmpty();
-      assertThat(admin.get("/binnacle/status").statusCode()).isEqualTo(200);
-      assertThat(loadedLateClasses(folder)).isNotEmpty();
-    }
-  }
-
-  private static List<String> loadedLateClasses(Path folder) throws IOException {
-    return Files.readAllLines(folder.resolve("classes")).stream()
-        .filter(
-            line -> line.contains(" tools.jackson.") || line.contains(".caffeine.cache.Caffeine "))
-        .toList();
   }
 
   private static List<? extends ZipEntry> classes(ZipFile jar, String prefix) {

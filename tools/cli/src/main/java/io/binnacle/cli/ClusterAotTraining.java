@@ -3,7 +3,6 @@ package io.binnacle.cli;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
-import io.binnacle.cli.jvm.TrainingRun;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;
@@ -26,37 +25,26 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The [TrainingRun] for servers that keep their data. It first runs a cluster of two members in
+/// Precedes the training run of servers that keep their data. It runs a cluster of two members in
 /// this JVM, and sends its requests to the follower, so that the cache also has the code for
 /// forwarding, replication and connections between members.
-public final class ClusterAotTraining {
+final class ClusterAotTraining {
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
   private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
   private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
   private ClusterAotTraining() {}
 
-  /// @param arguments those of [TrainingRun#main]
-  public static void main(String[] arguments) throws Exception {
-    Path work = Path.of(arguments[0]).resolveSibling("cluster");
+  static void run(Path work, int rounds) throws Exception {
     try (BinnacleServer leader = start(work, "a", List.of("--init"))) {
       String[] token = createToken(work.resolve("a"));
       List<String> join =
           List.of("--join=" + leader.address(), "--token=" + token[0], "--ca-hash=" + token[1]);
       try (BinnacleServer _ = start(work, "b", join);
           ApiClient follower = ApiClient.of(work.resolve("b/admin.kubeconfig"))) {
-        write(follower, Integer.parseInt(arguments[1]));
+        write(follower, rounds);
       }
-    } catch (SpiException
-        | IOException
-        | ExecutionException
-        | TimeoutException
-        | RuntimeException e) {
-      System.err.println("the training of a cluster failed: " + e);
-      // A normal exit would write an incomplete cache.
-      Runtime.getRuntime().halt(1);
     }
-    TrainingRun.main(arguments);
   }
 
   private static BinnacleServer start(Path work, String name, List<String> entrance)

@@ -1,17 +1,18 @@
 package io.binnacle.cli;
 
+import java.nio.file.Path;
+import io.binnacle.cli.jvm.TrainingRun;
+import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.embedded.process.ControlPlaneProcess;
-import io.binnacle.launcher.ServerJvm;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.EmergencyExit;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.HeapMonitor;
 import io.binnacle.process.JarLocation;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.process.SystemdNotifier;
 import io.binnacle.process.UncaughtErrorHandler;
 import io.binnacle.process.logging.ErrorStreamLogging;
@@ -22,16 +23,35 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.Optional;
 
 /// Runs the command line. The jar's main class is the launcher, which starts this class on Java 25.
 public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    if (arguments.length == 3 && arguments[0].equals(AotTraining.COMMAND)) {
+      train(AotTraining.valueOf(arguments[1]), Path.of(arguments[2]));
+    } else {
+      run(arguments);
+    }
+  }
+
+  private static void train(AotTraining training, Path data) {
+    try {
+      switch (training) {
+        case DURABLE -> ClusterAotTraining.run(data.resolveSibling("cluster"), training.rounds());
+        case EPHEMERAL -> EnvtestAotTraining.run(data);
+      }
+      TrainingRun.run(training, data, training.rounds());
+    } catch (Exception e) {
+      System.err.println("the training failed: " + e);
+      // A normal exit would write an incomplete cache.
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private static void run(String[] arguments) {
     JvmReplacement.replaceIfUseful(arguments);
-    Optional<ServerPreload> preload =
-        ServerJvm.isServer(arguments) ? Optional.of(ServerPreload.start()) : Optional.empty();
     System.setProperty(ControlPlaneProcess.DEDICATED_JVM, "true");
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
@@ -48,7 +68,6 @@ public final class Main {
             environment,
             ServerStarter.of(
                 (options, plugins) -> {
-                  preload.ifPresent(ServerPreload::await);
                   BinnacleServer server =
                       BinnacleServer.begin(
                           options,

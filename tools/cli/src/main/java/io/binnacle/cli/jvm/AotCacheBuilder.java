@@ -14,30 +14,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Builds one AOT cache: runs [TrainingRun] in another JVM, in a work directory next to the cache,
-/// and moves the result into place. A server therefore never finds an incomplete cache.
+/// Builds one AOT cache: runs an [AotTraining] in another JVM, in a work directory next to the
+/// cache, and moves the result into place. A server therefore never finds an incomplete cache.
 final class AotCacheBuilder {
   /// Follows the name of the cache in the name of a work directory.
   static final String WORK_SUFFIX = ".new";
-
-  // Names instead of class literals: both depend on the command line, which uses this class.
-  private static final String SHORT_LIVED_TRAINING = "io.binnacle.cli.envtest.EnvtestAotTraining";
-  private static final String DURABLE_TRAINING = "io.binnacle.cli.ClusterAotTraining";
 
   private static final int STATUS_AFTER_SIGTERM = 143;
   private static final int REPORTED_LINES = 10;
 
   private final Path cache;
-  private final boolean isShortLived;
+  private final AotTraining training;
   private final long heapBytes;
   private final List<String> overrides;
   private volatile boolean isShuttingDown;
 
   /// @param heapBytes the maximum heap of the servers that will use the cache
   /// @param overrides JVM options in which these servers differ from the choice of [ServerJvm]
-  AotCacheBuilder(Path cache, boolean isShortLived, long heapBytes, List<String> overrides) {
+  AotCacheBuilder(Path cache, AotTraining training, long heapBytes, List<String> overrides) {
     this.cache = cache.toAbsolutePath();
-    this.isShortLived = isShortLived;
+    this.training = training;
     this.heapBytes = heapBytes;
     this.overrides = overrides;
   }
@@ -75,14 +71,10 @@ final class AotCacheBuilder {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     process.environment().keySet().removeIf(name -> name.startsWith("BINNACLE_"));
-    List<String> options = options(process.environment());
-    options.add("-XX:AOTCacheOutput=" + result);
-    List<String> command =
-        javaCommand(options, isShortLived ? SHORT_LIVED_TRAINING : DURABLE_TRAINING);
-    command.add(work.resolve("data").toString());
-    // The optimizing compiler (C2) uses the execution counts in the cache, which take more rounds.
-    // A JVM with C1 alone only needs the classes.
-    command.addAll(isShortLived ? List.of("20", "--ephemeral") : List.of("300"));
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(options(process.environment()));
+    command.addAll(List.of("-XX:AOTCacheOutput=" + result, "-jar", JarLocation.file().toString()));
+    command.addAll(List.of(AotTraining.COMMAND, training.name(), work.resolve("data").toString()));
     return process.command(command).start();
   }
 
@@ -90,7 +82,7 @@ final class AotCacheBuilder {
     List<String> options =
         new ArrayList<>(
             new ServerJvm(List.of(), environment)
-                .options(Optional.empty(), heapBytes, "--ephemeral=" + isShortLived));
+                .options(Optional.empty(), heapBytes, training.serverFlag()));
     options.addAll(overrides);
     // Without this option, a JVM that receives SIGTERM writes a cache of its incomplete training.
     options.add("-Xrs");
@@ -103,39 +95,35 @@ final class AotCacheBuilder {
       // With uncompressed pointers, the table of method types exceeds a cache's largest object.
       options.add("-XX:-AOTInvokeDynamicLinking");
     }
-    if (!recordsMethods(isShortLived, Runtime.getRuntime().availableProcessors())) {
+    if (!recordsMethods(training, Runtime.getRuntime().availableProcessors())) {
       options.add("-XX:-AOTRecordTraining");
     }
     return options;
   }
 
   /// envtest's scripts have no launcher that would keep the JVM from compiling the recorded
-  /// methods, so the cache of short-lived servers records them only if that does not delay startup.
-  static boolean recordsMethods(boolean isShortLived, int processors) {
-    return !isShortLived || ServerJvm.compilesAtStartup(processors);
+  /// methods, so the cache of ephemeral servers records them only if that does not delay startup.
+  static boolean recordsMethods(AotTraining training, int processors) {
+    return training == AotTraining.DURABLE || ServerJvm.compilesAtStartup(processors);
   }
 
-  /// Returns the modifiable command that runs a class of this jar with this Java.
-  static List<String> javaCommand(List<String> options, String main) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-    command.addAll(options);
-    command.addAll(List.of("-cp", JarLocation.file().toString(), main));
-    return command;
+  /// Returns the program of this JVM.
+  static String java() {
+    return Path.of(System.getProperty("java.home", ""), "bin", "java").toString();
   }
 
   /// Returns the exit status of the training, which does not outlive this process.
-  private int await(Process training, Path work) throws InterruptedException {
+  private int await(Process process, Path work) throws InterruptedException {
     Runnable stop =
         () -> {
           isShuttingDown = true;
           // The training JVM starts another JVM, which writes the cache.
-          training.descendants().forEach(ProcessHandle::destroyForcibly);
-          training.destroyForcibly().onExit().join();
+          process.descendants().forEach(ProcessHandle::destroyForcibly);
+          process.destroyForcibly().onExit().join();
           remove(work);
         };
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop-training"));
-    return training.waitFor();
+    return process.waitFor();
   }
 
   private static synchronized void remove(Path work) {

@@ -36,18 +36,18 @@ public final class AotCacheCommand {
     if (File.separatorChar != '/') {
       throw CommandErrors.usage("the AOT cache is not supported on Windows");
     }
-    boolean isShortLived = call.configuration().isTrue(Setting.EPHEMERAL);
+    AotTraining training = AotTraining.of(call.configuration().isTrue(Setting.EPHEMERAL));
     long heapBytes = AotCache.heapBytes();
     boolean hasOutput = call.arguments().isGiven(OUTPUT.name());
     Path cache =
         hasOutput
             ? output(call.arguments())
-            : cacheOfServers(isShortLived, heapBytes, call.environment());
+            : cacheOfServers(training, heapBytes, call.environment());
     List<String> overrides =
         hasOutput
             ? headerOption(ManagementFactory.getRuntimeMXBean().getInputArguments())
             : List.of();
-    AotCacheBuilder builder = new AotCacheBuilder(cache, isShortLived, heapBytes, overrides);
+    AotCacheBuilder builder = new AotCacheBuilder(cache, training, heapBytes, overrides);
     try {
       if (hasOutput) {
         builder.build();
@@ -81,7 +81,7 @@ public final class AotCacheCommand {
 
   /// Returns the cache that a server would use if it were started like this command.
   private static Path cacheOfServers(
-      boolean isShortLived, long heapBytes, CommandEnvironment environment) throws StartException {
+      AotTraining training, long heapBytes, CommandEnvironment environment) throws StartException {
     ServerJvm jvm =
         new ServerJvm(
             ManagementFactory.getRuntimeMXBean().getInputArguments(), environment.variables());
@@ -91,8 +91,7 @@ public final class AotCacheCommand {
               + " or its own cache");
     }
     File javaHome = new File(System.getProperty("java.home", ""));
-    return jvm.cache(
-            JarLocation.file().toFile(), javaHome, heapBytes, "--ephemeral=" + isShortLived)
+    return jvm.cache(JarLocation.file().toFile(), javaHome, heapBytes, training.serverFlag())
         .map(File::toPath)
         .orElseThrow(
             () ->

@@ -1,5 +1,6 @@
 package io.binnacle.cli.jvm;
 
+import io.binnacle.process.JarLocation;
 import io.binnacle.launcher.AotCache;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,13 +23,13 @@ public final class BackgroundAotTraining {
   private BackgroundAotTraining() {}
 
   /// Starts the process and returns at once.
-  static void start(Path cache, boolean isShortLived) throws IOException {
+  static void start(Path cache, AotTraining training) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+    command.addAll(List.of(AotCacheBuilder.java(), "-XX:TieredStopAtLevel=1"));
     command.addAll(
-        AotCacheBuilder.javaCommand(
-            List.of("-XX:TieredStopAtLevel=1"), BackgroundAotTraining.class.getName()));
+        List.of("-cp", JarLocation.file().toString(), BackgroundAotTraining.class.getName()));
     command.add(cache.toAbsolutePath().toString());
-    command.add(Boolean.toString(isShortLived));
+    command.add(training.name());
     command.add(Long.toString(AotCache.heapBytes()));
     new ProcessBuilder(command)
         // The server's directory may be deleted while the process runs.
@@ -39,7 +40,7 @@ public final class BackgroundAotTraining {
         .start();
   }
 
-  /// @param arguments the cache; whether it is for short-lived servers; their maximum heap in bytes
+  /// @param arguments the cache; its [AotTraining]; the servers' maximum heap in bytes
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path cache = Path.of(arguments[0]);
     AotCacheDirectory directory = new AotCacheDirectory(cache, Clock.systemUTC());
@@ -50,7 +51,7 @@ public final class BackgroundAotTraining {
       try {
         directory.removeOldFiles();
         new AotCacheBuilder(
-                cache, Boolean.parseBoolean(arguments[1]), Long.parseLong(arguments[2]), List.of())
+                cache, AotTraining.valueOf(arguments[1]), Long.parseLong(arguments[2]), List.of())
             .build();
       } catch (IOException e) {
         Thread.sleep(KILL_DELAY);

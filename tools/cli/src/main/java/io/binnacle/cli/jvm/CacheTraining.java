@@ -28,12 +28,12 @@ public final class CacheTraining {
   private static final long BUSY_SECONDS = 10;
 
   private final Path cache;
-  private final boolean isShortLived;
+  private final AotTraining kind;
   private final Clock clock;
 
-  private CacheTraining(Path cache, boolean isShortLived, Clock clock) {
+  private CacheTraining(Path cache, AotTraining kind, Clock clock) {
     this.cache = cache;
-    this.isShortLived = isShortLived;
+    this.kind = kind;
     this.clock = clock;
   }
 
@@ -50,7 +50,8 @@ public final class CacheTraining {
         || !jvm.mayAddOptions()) {
       return;
     }
-    CacheTraining training = new CacheTraining(Path.of(cache), jvm.isShortLived(arguments), clock);
+    CacheTraining training =
+        new CacheTraining(Path.of(cache), AotTraining.of(jvm.isShortLived(arguments)), clock);
     Thread.ofPlatform().daemon().name("cache-training").start(training::run);
   }
 
@@ -70,7 +71,7 @@ public final class CacheTraining {
         TimeUnit.SECONDS.sleep(BUSY_SECONDS);
       }
       if (directory.needsTraining()) {
-        BackgroundAotTraining.start(cache, isShortLived);
+        BackgroundAotTraining.start(cache, kind);
         LOG.atDebug()
             .addKeyValue("cache", cache)
             .log("creating the AOT cache to speed up the next startup");

@@ -6,12 +6,10 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The main class of the process whose JVM writes the AOT cache. It starts a server and sends it
-/// the [AotTrainingRequests], so that the JVM records which classes and methods are used, and how
+/// The work of the process whose JVM writes the AOT cache. It starts a server and sends it the
+/// [AotTrainingRequests], so that the JVM records which classes and methods are used, and how
 /// often.
 public final class TrainingRun {
   private static final long LIMIT_MINUTES = 10;
@@ -19,22 +17,31 @@ public final class TrainingRun {
 
   private TrainingRun() {}
 
-  /// @param arguments a directory for the server's data, which is created; how many times requests
-  ///   are repeated; further flags of the server
+  /// For the cache of the tests, which have a durable server with few requests.
+  ///
+  /// @param arguments a directory for the server's data; how many times requests are repeated
   public static void main(String[] arguments) throws Exception {
-    Path data = Path.of(arguments[0]);
-    int rounds = Integer.parseInt(arguments[1]);
+    run(AotTraining.DURABLE, Path.of(arguments[0]), Integer.parseInt(arguments[1]));
+  }
+
+  /// Ends the process.
+  ///
+  /// @param data a directory for the server's data, which is created
+  public static void run(AotTraining training, Path data, int rounds) throws Exception {
     Thread.ofPlatform().daemon().start(TrainingRun::haltAfterLimit);
     Thread.ofPlatform()
         .daemon()
         .start(() -> sendRequestsAndExit(data.resolve("admin.kubeconfig"), rounds));
     // The user's plugins shall not run here: a controller may change things outside the cluster.
     Path plugins = Files.createDirectories(data.resolveSibling("no-plugins"));
-    List<String> command =
-        new ArrayList<>(
-            List.of("dev", "--secure-port=0", "--data-dir=" + data, "--plugins-dir=" + plugins));
-    command.addAll(List.of(arguments).subList(2, arguments.length));
-    Launcher.main(command.toArray(String[]::new));
+    Launcher.main(
+        new String[] {
+          "dev",
+          "--secure-port=0",
+          "--data-dir=" + data,
+          "--plugins-dir=" + plugins,
+          training.serverFlag()
+        });
   }
 
   private static void haltAfterLimit() {

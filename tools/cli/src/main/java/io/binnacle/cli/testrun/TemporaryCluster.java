@@ -6,7 +6,6 @@ import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.embedded.EmbeddedControlPlane;
 import io.binnacle.embeddedserver.control.ControlPlaneFlags;
 import io.binnacle.process.CommandEnvironment;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.flags.SettingFlags;
 import io.binnacle.settings.server.KubernetesSettings;
@@ -38,7 +37,6 @@ public final class TemporaryCluster {
     }
     // The user needs the warnings about flags and manifests.
     TestRuns.setLogLevel(configuration, "warn");
-    ServerPreload.start().await();
     try {
       EmbeddedControlPlane cluster = provider.start(arguments);
       cluster.listen();

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 class AotCacheBuilderTest {
   @Test
   void recordsMethodsOfShortLivedServersOnlyWithASpareCpuCore() {
-    assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ true, 2)).isFalse();
-    assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ true, 4)).isTrue();
-    assertThat(AotCacheBuilder.recordsMethods(/* isShortLived= */ false, 2)).isTrue();
+    assertThat(AotCacheBuilder.recordsMethods(AotTraining.EPHEMERAL, 2)).isFalse();
+    assertThat(AotCacheBuilder.recordsMethods(AotTraining.EPHEMERAL, 4)).isTrue();
+    assertThat(AotCacheBuilder.recordsMethods(AotTraining.DURABLE, 2)).isTrue();
   }
 
   @Test
@@ -28,7 +28,7 @@ class AotCacheBuilderTest {
   /// Returns the option that takes effect in the training of a durable server.
   private static String headers(List<String> overrides) {
     AotCacheBuilder builder =
-        new AotCacheBuilder(Path.of("cache"), /* isShortLived= */ false, 1L << 30, overrides);
+        new AotCacheBuilder(Path.of("cache"), AotTraining.DURABLE, 1L << 30, overrides);
     return builder.options(Map.of()).stream()
         .filter(option -> option.endsWith("ObjectHeaders"))
         .toList()

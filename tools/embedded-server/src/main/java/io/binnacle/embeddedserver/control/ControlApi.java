@@ -1,7 +1,6 @@
 package io.binnacle.embeddedserver.control;
 
 import io.binnacle.embedded.ControlPlaneProvider;
-import io.binnacle.process.ServerPreload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -103,7 +102,6 @@ public final class ControlApi implements AutoCloseable {
 
   private synchronized void start(Supplier<ControlRoutes> routes) {
     if (!isClosed) {
-      ServerPreload.start().await();
       server = Optional.of(ControlServer.start(socket, token, routes.get(), ADMISSION_TIMEOUT));
     }
   }

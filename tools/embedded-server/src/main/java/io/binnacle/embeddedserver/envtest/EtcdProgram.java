@@ -1,7 +1,6 @@
 package io.binnacle.embeddedserver.envtest;
 
 import io.binnacle.embeddedserver.envtest.flags.EtcdFlags;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,8 +16,8 @@ public final class EtcdProgram {
 
   /// Serves until the process ends.
   ///
-  /// @param afterPreload runs when the classes of a server are loaded
-  public static void run(List<String> arguments, Runnable afterPreload) {
+  /// @param onStarted runs when the client port is open
+  public static void run(List<String> arguments, Runnable onStarted) {
     try {
       EtcdFlags flags = EtcdFlags.parse(arguments);
       ServerOutput.install();
@@ -30,9 +29,7 @@ public final class EtcdProgram {
                   flags.clientUrls(), ClientPort.SOCKET_PATH, socket.path().toString())) {
         Runtime.getRuntime().addShutdownHook(new Thread(socket::close, "shutdown"));
         port.start();
-        // A process `kube-apiserver` that connects meanwhile waits in the socket's queue.
-        ServerPreload.start().await();
-        afterPreload.run();
+        onStarted.run();
         socket.serve(jar.resolveSibling(""));
       }
     } catch (SpiException e) {

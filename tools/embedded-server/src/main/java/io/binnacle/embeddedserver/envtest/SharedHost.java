@@ -8,7 +8,6 @@ import io.binnacle.embeddedserver.envtest.flags.EtcdFlags;
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
 import io.binnacle.embeddedserver.envtest.flags.ParsedFlags;
 import io.binnacle.process.JarLocation;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,7 +32,7 @@ public final class SharedHost {
   private final Path jarFolder = JarLocation.folder();
   private final HostedApiServer servers;
   private final Map<String, HostedEtcd> etcds = new ConcurrentHashMap<>();
-  private final CompletableFuture<Void> preloaded = new CompletableFuture<>();
+  private final CompletableFuture<Void> warmedUp = new CompletableFuture<>();
   private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isStarted = new AtomicBoolean();
 
@@ -62,7 +61,7 @@ public final class SharedHost {
     RandomAccessFile pipe = new RandomAccessFile(queue.toFile(), "rw");
     if (!isStarted.getAndSet(true)) {
       ServerOutput.install();
-      Thread.ofPlatform().daemon().name("envtest-preload").start(this::preload);
+      Thread.ofPlatform().daemon().name("envtest-warm-up").start(this::warmUp);
     }
     Thread.ofPlatform().daemon().name("envtest-queue").start(() -> accept(pipe, queue, warnings));
   }
@@ -86,16 +85,15 @@ public final class SharedHost {
   }
 
   /// Warms up while the command compiles its tests.
-  private void preload() {
+  private void warmUp() {
     try {
       ServerOutput.redirectErrors(OutputStream.nullOutputStream());
-      ServerPreload.start().await();
       // A test that needs no compiling is waiting already, and its own server does the same work.
       if (!hasRunApiServer) {
         HostedApiServer.warmUp(jarFolder);
       }
     } finally {
-      preloaded.complete(null);
+      warmedUp.complete(null);
     }
   }
 
@@ -174,7 +172,7 @@ public final class SharedHost {
     } catch (IOException e) {
       return ProgramErrors.ofMissingEtcd(translation.etcd(), e);
     }
-    preloaded.join();
+    warmedUp.join();
     if (etcd.isPresent()) {
       return runApiServer(translation.arguments(), etcd.get(), stop);
     }

@@ -11,7 +11,6 @@ import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.process.ServerPreload;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.server.KubernetesSettings;
@@ -53,7 +52,6 @@ public final class ValidateCommand {
     ValidationInput installed = read(FROM, arguments.list(FROM));
     ValidationResult result = new ValidationResult(input.objects().size());
     try (PluginRegistry plugins = call.loadPlugins()) {
-      ServerPreload.start().await();
       for (KubernetesRelease release : KubernetesSettings.releases(configuration)) {
         KubernetesApi kubernetes =
             BuiltInApis.of(
