@@ -59,7 +59,7 @@ public abstract class HandshakeTrustManager extends X509ExtendedTrustManager {
   }
 
   @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+  public final void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
     checkServer(chain, engine.getHandshakeSession());
   }

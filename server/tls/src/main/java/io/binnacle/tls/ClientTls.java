@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /// Creates TLS contexts for clients from CA certificates, a client certificate and its key, as in a
-/// kubeconfig. They are for the JDK's HTTP client; the server's own requests use [TlsClient].
+/// kubeconfig. HTTP requests use [TlsClient], which accepts more certificates.
 public final class ClientTls {
   private ClientTls() {}
 

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.ExtendedSSLSession;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -42,24 +41,17 @@ final class ServerTrustManager extends HandshakeTrustManager {
   @Override
   protected void checkServer(X509Certificate[] chain, @Nullable SSLSession session)
       throws CertificateException {
-    if (session == null) {
+    if (!(session instanceof ExtendedSSLSession handshake)) {
       throw new CertificateException("a server cannot be verified without its host name");
     }
-    verify(chainOf(chain), session.getPeerHost());
-  }
-
-  @Override
-  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-      throws CertificateException {
     ServerCertificateChain parsed = chainOf(chain);
-    ExtendedSSLSession session = (ExtendedSSLSession) engine.getHandshakeSession();
     // A server's own certificate is requested by a name other than the URL's. Either may match.
     verify(
         parsed,
-        session.getRequestedServerNames().stream()
+        handshake.getRequestedServerNames().stream()
             .map(name -> new String(name.getEncoded(), StandardCharsets.US_ASCII))
             .filter(parsed::isFor)
             .findFirst()
-            .orElseGet(session::getPeerHost));
+            .orElseGet(handshake::getPeerHost));
   }
 }

@@ -20,9 +20,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.StandardConstants;
 
-/// Starts TLS on the server's outbound connections, and accepts the certificates that Go accepts.
-/// Uses the JDK's TLS, except for servers whose certificates the JDK cannot parse
-/// (docs/design/decisions/0028). Thread-safe.
+/// Starts TLS on outbound connections, and accepts the certificates that Go accepts. Uses the JDK's
+/// TLS, except for servers whose certificates the JDK cannot parse (docs/design/decisions/0028).
+/// Thread-safe.
 public final class TlsClient {
   private static final int MAX_FALLBACK_SERVERS = 1_000;
   private static final String HTTP_1 = "http/1.1";
@@ -31,6 +31,9 @@ public final class TlsClient {
   private final Optional<ServerTrustManager> trust;
   private final Optional<ClientTls.Identity> identity;
   private final SSLSocketFactory sockets;
+
+  /// The name for SNI, if it is not that of the server.
+  private final Optional<String> requestedName;
 
   /// The names and ports of the servers whose certificates the JDK has failed to parse. The next
   /// handshake relies on the newest entry, which a `BoundedCache` might drop.
@@ -44,8 +47,12 @@ public final class TlsClient {
     }
   }
 
-  private TlsClient(Optional<ServerTrustManager> trust, Optional<Credentials> credentials)
+  private TlsClient(
+      Optional<ServerTrustManager> trust,
+      Optional<Credentials> credentials,
+      Optional<String> requestedName)
       throws SpiException {
+    this.requestedName = requestedName;
     this.trust = trust;
     this.identity = ClientTls.identity(credentials);
     this.sockets =
@@ -60,14 +67,25 @@ public final class TlsClient {
   /// @throws SpiException naming the value that cannot be read
   public static TlsClient verifying(Optional<String> cas, Optional<Credentials> credentials)
       throws SpiException {
-    return new TlsClient(Optional.of(ClientTls.trustManager(cas)), credentials);
+    return new TlsClient(Optional.of(ClientTls.trustManager(cas)), credentials, Optional.empty());
+  }
+
+  /// Returns a client that requests from each server the certificate of its cluster's own CA, even
+  /// if an administrator has given the server another one.
+  ///
+  /// @param ca the cluster's CA as PEM
+  public static TlsClient forOwnCertificates(String ca) throws SpiException {
+    return new TlsClient(
+        Optional.of(ClientTls.trustManager(Optional.of(ca))),
+        Optional.empty(),
+        Optional.of(ServingCertificates.OWN_NAME));
   }
 
   /// Returns a client that does not verify servers (`insecureSkipTLSVerify`).
   ///
   /// @param credentials the client certificate; empty for none
   public static TlsClient unverified(Optional<Credentials> credentials) throws SpiException {
-    return new TlsClient(Optional.empty(), credentials);
+    return new TlsClient(Optional.empty(), credentials, Optional.empty());
   }
 
   /// Performs the handshake for HTTP/1.1. If it fails, see [#needsNewConnection].
@@ -117,7 +135,7 @@ public final class TlsClient {
     SSLSocket socket = (SSLSocket) sockets.createSocket(tcp, serverName, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setServerNames(
-        indicatedName(serverName)
+        indicatedName(requestedName.orElse(serverName))
             .map(name -> List.<SNIServerName>of(new HostName(name)))
             .orElse(List.of()));
     parameters.setApplicationProtocols(protocols);

@@ -1,5 +1,6 @@
 package io.binnacle.servertests;
 
+import io.binnacle.clients.http.StreamedResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -10,7 +11,6 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -161,13 +161,13 @@ class BetaApisTest {
 
   @Test
   void aDeprecatedVersionWarnsAndIsCounted() throws Exception {
-    HttpResponse<InputStream> response =
+    StreamedResponse response =
         client.exchange(
             "GET", "/apis/resource.k8s.io/v1beta1/deviceclasses", Map.of(), new byte[0]);
     response.body().close();
 
-    assertThat(response.headers().allValues("Warning"))
-        .containsExactly(
+    assertThat(response.header("Warning"))
+        .contains(
             "299 - \"resource.k8s.io/v1beta1 DeviceClass is deprecated in v1.35+, unavailable in"
                 + " v1.38+\"");
     assertThat(text(client.stream("/metrics")))
@@ -210,7 +210,7 @@ class BetaApisTest {
     // The authorizer learns of the binding a little later.
     Polling.eventually(
         () -> {
-          HttpResponse<InputStream> response =
+          StreamedResponse response =
               client.exchange(
                   "PATCH",
                   BUNDLES + "/" + bundle.text("metadata", "name").orElseThrow(),

@@ -91,7 +91,17 @@ final class ConnectionPool {
     if (!response.isConnectionReusable()) {
       cancellation.cancel();
     } else if (cancellation.tryComplete()) {
-      add(response.connection()).ifPresent(OutboundConnection::close);
+      keep(response.connection());
+    }
+  }
+
+  void keep(OutboundConnection connection) {
+    add(connection).ifPresent(OutboundConnection::close);
+  }
+
+  void closeIdle() {
+    for (var next = remove(_ -> true); next.isPresent(); next = remove(_ -> true)) {
+      next.get().connection().close();
     }
   }
 

@@ -105,6 +105,17 @@ final class Http2Connection {
     }
   }
 
+  /// Takes no more requests, and closes the connection after the last response.
+  void retire() {
+    lock.lock();
+    try {
+      isRetired = true;
+      closeIfUnused();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Whether the connection takes no more requests.
   boolean isRetired() {
     lock.lock();

@@ -49,6 +49,15 @@ final class Http2Pool {
     }
   }
 
+  void retireAll() {
+    lock.lock();
+    try {
+      connections.forEach(Http2Connection::retire);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void lockWithin(Deadline deadline) throws OutboundException {
     try {
       if (!lock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {

@@ -27,7 +27,6 @@ final class OutboundConnection implements AutoCloseable {
   /// How long connecting may take, as in kube-apiserver.
   static final Duration DIAL_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
   private static final int KEEP_ALIVE_SECONDS = 30;
 
   private final InetSocketAddress address;
@@ -94,7 +93,7 @@ final class OutboundConnection implements AutoCloseable {
           Optional<ProxyRoute> forwarder = route.filter(ProxyRoute::readsPlainRequests);
           return new OutboundConnection(address, tcp, line, Optional.empty(), forwarder, observer);
         }
-        tcp.setSoTimeout(Math.toIntExact(HANDSHAKE_TIMEOUT.toMillis()));
+        tcp.setSoTimeout(Math.toIntExact(tls.get().handshakeTimeout().toMillis()));
         TlsChannel channel = tls.get().handshake(line, address.getPort());
         return new OutboundConnection(
             address, tcp, line, Optional.of(channel), Optional.empty(), observer);

@@ -90,18 +90,18 @@ public final class PersistentClient {
   public CompleteResponse post(
       String target, List<Header> headers, byte[] body, long maxResponseBytes, Deadline deadline)
       throws OutboundException {
-    return exchange("Post", target, headers, body, maxResponseBytes, deadline);
+    return send("POST", target, headers, body, maxResponseBytes, deadline);
   }
 
   /// Sends a GET and reads the whole response. See [#post].
   public CompleteResponse get(
       String target, List<Header> headers, long maxResponseBytes, Deadline deadline)
       throws OutboundException {
-    return exchange("Get", target, headers, new byte[0], maxResponseBytes, deadline);
+    return send("GET", target, headers, new byte[0], maxResponseBytes, deadline);
   }
 
-  /// @param method as Go's errors write it
-  private CompleteResponse exchange(
+  /// Sends any request and reads the whole response. See [#post].
+  public CompleteResponse send(
       String method,
       String target,
       List<Header> headers,
@@ -109,29 +109,58 @@ public final class PersistentClient {
       long maxResponseBytes,
       Deadline deadline)
       throws OutboundException {
-    List<Header> headersWithHost = new ArrayList<>(headers);
-    headersWithHost.addFirst(new Header("Host", authority));
-    Supplier<RequestMessage> message =
-        () ->
-            new RequestMessage(
-                method.toUpperCase(Locale.ROOT),
-                target,
-                headersWithHost,
-                new ByteArrayInputStream(body),
-                body.length);
+    Supplier<RequestMessage> message = message(method, target, headers, body);
     try {
       return tls.filter(TlsParameters::offersHttp2).isPresent()
           ? exchangeOfferingHttp2(message, maxResponseBytes, deadline)
           : exchangeHttp1(message, Optional.empty(), maxResponseBytes, deadline);
     } catch (OutboundException e) {
-      String scheme = tls.isPresent() ? "https://" : "http://";
-      throw failure(method + " \"" + scheme + authority + target + "\": ", e, deadline);
+      throw failure(describe(method, target), e, deadline);
     } catch (IOException e) {
       throw failure(
           "unexpected error when reading response body. Please retry. Original error: ",
           GoNetworkErrors.bodyError(e),
           deadline);
     }
+  }
+
+  /// As [#send], but over HTTP/1.1, and returns when the response's headers have arrived. The
+  /// deadline does not apply to its body.
+  public StreamedResponse stream(
+      String method, String target, List<Header> headers, byte[] body, Deadline deadline)
+      throws OutboundException {
+    RequestCancellation cancellation = cancellationAt(deadline);
+    try {
+      OutboundResponse response = send(message(method, target, headers, body), cancellation);
+      // If the deadline has just closed the connection, reading the body fails.
+      cancellation.tryComplete();
+      return new StreamedResponse(response, pool);
+    } catch (OutboundException e) {
+      throw failure(describe(method, target), e, deadline);
+    } finally {
+      cancellation.cancel();
+    }
+  }
+
+  /// Closes the connections that no request uses, without waiting for their idle timeout.
+  public void closeIdle() {
+    pool.closeIdle();
+    http2.retireAll();
+  }
+
+  private Supplier<RequestMessage> message(
+      String method, String target, List<Header> headers, byte[] body) {
+    List<Header> headersWithHost = new ArrayList<>(headers);
+    headersWithHost.addFirst(new Header("Host", authority));
+    return () ->
+        new RequestMessage(
+            method, target, headersWithHost, new ByteArrayInputStream(body), body.length);
+  }
+
+  /// Returns the start of Go's errors, such as `Get "https://host/path": `.
+  private String describe(String method, String target) {
+    String url = (tls.isPresent() ? "https://" : "http://") + authority + target;
+    return method.charAt(0) + method.substring(1).toLowerCase(Locale.ROOT) + " \"" + url + "\": ";
   }
 
   /// @param opened a new connection for this request

@@ -1,5 +1,6 @@
 package io.binnacle.clients.http;
 
+import java.time.Duration;
 import io.binnacle.tls.TlsChannel;
 import io.binnacle.tls.TlsClient;
 import java.io.IOException;
@@ -12,13 +13,19 @@ import java.net.Socket;
 /// @param observer is told of defects of the server's certificate
 /// @param offersHttp2 whether the server can choose HTTP/2; only for a [PersistentClient]
 public record TlsParameters(
-    TlsClient client, String serverName, CertificateObserver observer, boolean offersHttp2) {
+    TlsClient client,
+    String serverName,
+    CertificateObserver observer,
+    boolean offersHttp2,
+    Duration handshakeTimeout) {
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
   public TlsParameters(TlsClient client, String serverName) {
-    this(client, serverName, CertificateObserver.NONE, /* offersHttp2= */ false);
+    this(client, serverName, CertificateObserver.NONE, /* offersHttp2= */ false, HANDSHAKE_TIMEOUT);
   }
 
   public TlsParameters withHttp2(boolean isOffered) {
-    return new TlsParameters(client, serverName, observer, isOffered);
+    return new TlsParameters(client, serverName, observer, isOffered, handshakeTimeout);
   }
 
   TlsChannel handshake(Socket line, int port) throws IOException {
@@ -28,6 +35,10 @@ public record TlsParameters(
   }
 
   public TlsParameters withObserver(CertificateObserver other) {
-    return new TlsParameters(client, serverName, other, offersHttp2);
+    return new TlsParameters(client, serverName, other, offersHttp2, handshakeTimeout);
+  }
+
+  public TlsParameters withHandshakeTimeout(Duration timeout) {
+    return new TlsParameters(client, serverName, observer, offersHttp2, timeout);
   }
 }

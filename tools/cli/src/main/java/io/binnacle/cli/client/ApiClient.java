@@ -1,5 +1,16 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.clients.http.StreamedResponse;
+import io.binnacle.clients.http.PersistentClient;
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.CompleteResponse;
+import java.util.TreeMap;
+import java.util.Locale;
+import java.util.List;
+import java.util.ArrayList;
+import java.net.UnknownHostException;
+import io.binnacle.spi.storage.Deadline;
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
@@ -7,15 +18,8 @@ import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,34 +34,40 @@ import java.util.regex.Pattern;
 public final class ApiClient implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+  private static final String TIMED_OUT = "request timed out";
+  private static final String JSON = "application/json";
+  private static final long MAX_RESPONSE_BYTES = 1 << 30;
+  private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~\\x80-\\xff]*");
   private static final Pattern LOOPBACK =
       Pattern.compile("https://(localhost|127\\.[.\\d]+|\\[::1])([:/].*)?");
 
   private final Kubeconfig kubeconfig;
-  private final HttpClient http;
+  private final PersistentClient http;
 
-  private ApiClient(Kubeconfig kubeconfig, HttpClient http) {
+  private ApiClient(Kubeconfig kubeconfig) {
     this.kubeconfig = kubeconfig;
-    this.http = http;
+    // On loopback, a connection that is not refused at once is to a server that is merely busy.
+    boolean isLoopback = LOOPBACK.matcher(kubeconfig.server()).matches();
+    this.http = kubeconfig.newClient(isLoopback ? RESPONSE_TIMEOUT : CONNECT_TIMEOUT);
   }
 
   /// A client for the current context of a kubeconfig. It connects on the first request.
   ///
   /// @throws SpiException naming the file, when it is no valid kubeconfig
   public static ApiClient of(Path kubeconfig) throws SpiException {
-    return of(Kubeconfig.of(KubeconfigFiles.read(kubeconfig)));
+    return new ApiClient(Kubeconfig.of(KubeconfigFiles.read(kubeconfig)));
   }
 
   /// A client for the current context of files that have been read.
   public static ApiClient of(KubeconfigFiles files) throws SpiException {
-    return of(Kubeconfig.of(files));
+    return new ApiClient(Kubeconfig.of(files));
   }
 
   /// As [#of(Path)], for the kubeconfig in a data directory, which may belong to another user.
   ///
   /// @throws SpiException also if its credentials come from a program or another file
   public static ApiClient ofGenerated(Path kubeconfig) throws SpiException {
-    return of(Kubeconfig.of(KubeconfigFiles.readGenerated(kubeconfig)));
+    return new ApiClient(Kubeconfig.of(KubeconfigFiles.readGenerated(kubeconfig)));
   }
 
   /// A client without credentials.
@@ -65,31 +75,13 @@ public final class ApiClient implements AutoCloseable {
   /// @param server the URL
   /// @param ca the only trusted CA, as PEM
   public static ApiClient withoutCredentials(String server, String ca) throws SpiException {
-    return of(Kubeconfig.withoutCredentials(server, ca));
-  }
-
-  private static ApiClient of(Kubeconfig kubeconfig) {
-    // On loopback, a connection that is not refused at once is to a server that is merely busy.
-    Duration timeout =
-        LOOPBACK.matcher(kubeconfig.server()).matches() ? RESPONSE_TIMEOUT : CONNECT_TIMEOUT;
-    HttpClient.Builder http =
-        HttpClient.newBuilder().sslContext(kubeconfig.tls()).connectTimeout(timeout);
-    kubeconfig.proxy().ifPresent(proxy -> http.proxy(ProxySelector.of(proxy)));
-    return new ApiClient(kubeconfig, http.build());
+    return new ApiClient(Kubeconfig.withoutCredentials(server, ca));
   }
 
   /// Returns a client with the same credentials for another server of the cluster. The caller
   /// closes both.
   public ApiClient at(String server) {
-    return of(
-        new Kubeconfig(
-            server,
-            kubeconfig.proxy(),
-            kubeconfig.tls(),
-            kubeconfig.ca(),
-            kubeconfig.credentials(),
-            kubeconfig.namespace(),
-            kubeconfig.context()));
+    return new ApiClient(kubeconfig.at(server));
   }
 
   /// Percent-encodes text for a URL or a header.
@@ -119,28 +111,31 @@ public final class ApiClient implements AutoCloseable {
 
   /// @param path with its query, beginning with a slash
   public ApiResponse get(String path) throws ClientException {
-    return sendForText(request(path).GET());
+    return get(path, JSON);
   }
 
   /// As [#get(String)], with another `Accept` header.
   public ApiResponse get(String path, String accept) throws ClientException {
-    return sendForText(request(path).setHeader("Accept", accept).GET());
+    return sendForText("GET", path, Map.of("Accept", accept), "");
   }
 
   /// Sends any request, and streams the response, whose body the caller closes. The time limit only
   /// applies to the response's headers.
   ///
   /// @param path with its query, beginning with a slash
-  public HttpResponse<InputStream> exchange(
+  public StreamedResponse exchange(
       String method, String path, Map<String, String> headers, byte[] body) throws ClientException {
-    HttpRequest.Builder request = request(path).method(method, BodyPublishers.ofByteArray(body));
-    headers.forEach(request::setHeader);
-    return send(request, BodyHandlers.ofInputStream());
+    Deadline deadline = Deadline.after(RESPONSE_TIMEOUT);
+    try {
+      return http.stream(method, target(path), headers(headers), body, deadline);
+    } catch (OutboundException e) {
+      throw unreachable(deadline.passed() ? TIMED_OUT : reason(e), e);
+    }
   }
 
   /// @param path with its query, beginning with a slash
   public ApiResponse post(String path, ObjectValue body) throws ClientException {
-    return send("POST", path, "application/json", JsonWriter.text(body));
+    return send("POST", path, JSON, JsonWriter.text(body));
   }
 
   /// Requests an action that has no parameters in its body.
@@ -150,17 +145,14 @@ public final class ApiClient implements AutoCloseable {
 
   /// @param path with its query, beginning with a slash
   public ApiResponse delete(String path) throws ClientException {
-    return sendForText(request(path).DELETE());
+    return sendForText("DELETE", path, Map.of(), "");
   }
 
   /// @param path with its query, beginning with a slash
   /// @param contentType the format of the body
   public ApiResponse send(String method, String path, String contentType, String body)
       throws ClientException {
-    return sendForText(
-        request(path)
-            .header("Content-Type", contentType)
-            .method(method, BodyPublishers.ofString(body)));
+    return sendForText(method, path, Map.of("Content-Type", contentType), body);
   }
 
   /// Streams the body of a response of any length; the caller closes it. The time limit only
@@ -169,83 +161,96 @@ public final class ApiClient implements AutoCloseable {
   /// @param path with its query, beginning with a slash
   /// @throws ClientException with the server's message when the request failed
   public InputStream stream(String path) throws ClientException {
-    HttpResponse<InputStream> response = send(request(path).GET(), BodyHandlers.ofInputStream());
-    if (response.statusCode() / 100 == 2) {
+    StreamedResponse response = exchange("GET", path, Map.of(), new byte[0]);
+    if (response.status() / 100 == 2) {
       return response.body();
     }
     try (InputStream body = response.body()) {
       throw new ClientException(
           new ApiResponse(
-                  response.statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8))
+                  response.status(), new String(body.readAllBytes(), StandardCharsets.UTF_8))
               .message());
     } catch (IOException e) {
-      throw unreachable(e);
+      throw unreachable(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private ApiResponse sendForText(HttpRequest.Builder request) throws ClientException {
-    HttpResponse<String> response = send(request, BodyHandlers.ofString());
-    return new ApiResponse(response.statusCode(), response.body());
-  }
-
-  private HttpRequest.Builder request(String path) throws ClientException {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(kubeconfig.server() + path))
-            .timeout(RESPONSE_TIMEOUT)
-            .header("Accept", "application/json");
+  private ApiResponse sendForText(
+      String method, String path, Map<String, String> headers, String body) throws ClientException {
+    Deadline deadline = Deadline.after(RESPONSE_TIMEOUT);
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     try {
-      kubeconfig
-          .credentials()
-          .headers()
-          .forEach(header -> request.header(header.name(), header.value()));
-    } catch (SpiException e) {
-      throw new ClientException(String.valueOf(e.getMessage()), e);
-    } catch (IllegalArgumentException e) {
-      throw new ClientException(
-          kubeconfig.server()
-              + ": the kubeconfig's credentials contain characters that are not allowed in an HTTP"
-              + " header",
-          e);
-    }
-    return request;
-  }
-
-  private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> handler)
-      throws ClientException {
-    try {
-      return http.send(request.build(), handler);
-    } catch (IOException e) {
-      throw unreachable(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClientException(kubeconfig.server() + ": interrupted", e);
+      CompleteResponse response =
+          http.send(method, target(path), headers(headers), bytes, MAX_RESPONSE_BYTES, deadline);
+      return new ApiResponse(
+          response.status(), new String(response.body(), StandardCharsets.UTF_8));
+    } catch (OutboundException e) {
+      throw unreachable(deadline.passed() ? TIMED_OUT : reason(e), e);
     }
   }
 
-  private ClientException unreachable(IOException cause) {
-    return new ClientException(
-        "cannot connect to " + kubeconfig.server() + ": " + reason(cause), cause);
+  /// The server's URL can have a path too.
+  ///
+  /// @throws IllegalArgumentException if the path has characters that must be escaped
+  private String target(String path) {
+    URI url = URI.create(URI.create(kubeconfig.server() + path).toASCIIString());
+    return url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
   }
 
-  /// Java's HTTP client reports the most common failures without a message.
-  private String reason(IOException failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException) {
-        return "cannot resolve the host name";
+  private List<Header> headers(Map<String, String> own) throws ClientException {
+    Map<String, String> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    named.putAll(Map.of("Accept", JSON, "User-Agent", "binnacle"));
+    named.putAll(own);
+    List<Header> headers = new ArrayList<>();
+    named.forEach((name, value) -> headers.add(new Header(name, value)));
+    for (RequestCredentials.Header credential : credentials()) {
+      if (!HEADER_VALUE.matcher(credential.value()).matches()) {
+        throw new ClientException(
+            kubeconfig.server()
+                + ": the kubeconfig's credentials contain characters that are not allowed in an"
+                + " HTTP header");
+      }
+      if (!named.containsKey(credential.name())) {
+        headers.add(new Header(credential.name(), credential.value()));
       }
     }
-    String message = failure.getMessage();
-    if (failure instanceof ConnectException) {
-      return (message == null ? "connection refused" : message)
-          + (kubeconfig.proxy().isPresent()
-              ? ". Is the proxy running?"
-              : ". Is the server running?");
+    return headers;
+  }
+
+  private List<RequestCredentials.Header> credentials() throws ClientException {
+    try {
+      return kubeconfig.credentials().headers();
+    } catch (SpiException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
     }
-    return message == null ? failure.getClass().getSimpleName() : message;
+  }
+
+  private ClientException unreachable(String reason, Exception cause) {
+    return new ClientException("cannot connect to " + kubeconfig.server() + ": " + reason, cause);
+  }
+
+  /// Returns the cause without the request's URL.
+  private String reason(OutboundException failure) {
+    String reason = failure.message();
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnknownHostException) {
+        return "cannot resolve the host name";
+      }
+      if (cause instanceof ConnectException) {
+        return String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT)
+            + (kubeconfig.proxy().isPresent()
+                ? ". Is the proxy running?"
+                : ". Is the server running?");
+      }
+      if (cause instanceof OutboundException inner) {
+        reason = inner.message();
+      }
+    }
+    return reason;
   }
 
   @Override
   public void close() {
-    http.close();
+    http.closeIdle();
   }
 }

@@ -1,33 +1,40 @@
 package io.binnacle.cli.client;
 
+import io.binnacle.clients.http.TlsParameters;
+import io.binnacle.clients.http.ProxyRoute;
+import io.binnacle.clients.http.PersistentClient;
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.Dialer;
+import java.time.Duration;
+import io.binnacle.tls.TlsClient;
 import io.binnacle.files.kubeconfig.AuthorizationHeader;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.ClientTls;
-import io.binnacle.tls.ServerNameSslContext;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /// The settings of a kubeconfig's current context: server, TLS and credentials.
 ///
 /// @param server the server's URL without a trailing slash
-/// @param proxy the HTTP proxy
+/// @param proxy the URL of the proxy
 /// @param tls the trusted CA and the client certificate
+/// @param tlsServerName the name in the server's certificate, if it is not the URL's
 /// @param ca the trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted
 /// @param context the name of the context; empty without a kubeconfig file
 record Kubeconfig(
     String server,
-    Optional<InetSocketAddress> proxy,
-    SSLContext tls,
+    Optional<String> proxy,
+    TlsClient tls,
+    Optional<String> tlsServerName,
     Optional<String> ca,
     RequestCredentials credentials,
     String namespace,
     Optional<String> context) {
   private static final String DEFAULT_NAMESPACE = "default";
-  private static final int HTTP_PORT = 80;
+  private static final int HTTPS_PORT = 443;
   private static final int MAX_PORT = 65_535;
 
   /// Returns the settings for a server with the given CA, without credentials.
@@ -35,8 +42,8 @@ record Kubeconfig(
     return new Kubeconfig(
         server,
         Optional.empty(),
-        ServerNameSslContext.forOwnCertificate(
-            ClientTls.context(Optional.of(ca), Optional.empty())),
+        TlsClient.forOwnCertificates(ca),
+        Optional.empty(),
         Optional.of(ca),
         RequestCredentials.NONE,
         DEFAULT_NAMESPACE,
@@ -49,7 +56,7 @@ record Kubeconfig(
     KubeconfigEntry cluster = files.currentCluster();
     KubeconfigEntry user = files.currentUser();
     String server = server(cluster);
-    Optional<InetSocketAddress> proxy = proxy(cluster);
+    Optional<String> proxy = proxy(cluster, server);
     Optional<String> ca = cluster.data("certificate-authority");
     if (user.content().object("auth-provider").isPresent()) {
       throw user.error("auth-provider is not supported; use exec");
@@ -65,6 +72,7 @@ record Kubeconfig(
         server,
         proxy,
         tls(cluster, ca, clientCertificate.or(pluginCredentials::certificate)),
+        cluster.text("tls-server-name"),
         ca,
         RequestCredentials.of(
             user,
@@ -80,36 +88,64 @@ record Kubeconfig(
     if (!server.startsWith("https://")) {
       throw cluster.error("the server's URL \"" + server + "\" does not start with https://");
     }
-    return url(cluster, "server", server).toString().replaceAll("/+$", "");
-  }
-
-  private static URI url(KubeconfigEntry cluster, String field, String text) throws SpiException {
     try {
-      URI url = URI.create(text);
+      URI url = URI.create(server);
       if (url.getPort() > MAX_PORT) {
-        throw cluster.error(field + " \"" + text + "\" has a port above " + MAX_PORT);
+        throw cluster.error("server \"" + server + "\" has a port above " + MAX_PORT);
       }
-      if (url.getHost() != null) {
-        return url;
+      if (url.getHost() == null) {
+        throw cluster.error("server \"" + server + "\" is not a URL with a host");
       }
     } catch (IllegalArgumentException e) {
-      throw cluster.error(field + " \"" + text + "\" is not a URL");
+      throw cluster.error("server \"" + server + "\" is not a URL");
     }
-    throw cluster.error(field + " \"" + text + "\" is not a URL with a host");
+    return server.replaceAll("/+$", "");
   }
 
-  private static Optional<InetSocketAddress> proxy(KubeconfigEntry cluster) throws SpiException {
-    Optional<String> proxyUrl = cluster.text("proxy-url");
-    if (proxyUrl.isEmpty()) {
-      return Optional.empty();
+  private static Optional<String> proxy(KubeconfigEntry cluster, String server)
+      throws SpiException {
+    Optional<String> url = cluster.text("proxy-url");
+    try {
+      route(url, server);
+    } catch (OutboundException e) {
+      throw cluster.error("invalid proxy-url: " + e.message());
     }
-    URI url = url(cluster, "proxy-url", proxyUrl.get());
-    if (!"http".equalsIgnoreCase(url.getScheme()) || url.getUserInfo() != null) {
-      throw cluster.error("proxy-url is supported only as http://HOST:PORT, without a user");
+    return url;
+  }
+
+  private static Optional<ProxyRoute> route(Optional<String> proxy, String server)
+      throws OutboundException {
+    return proxy.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ProxyRoute.of(proxy.get(), address(server)));
+  }
+
+  private static InetSocketAddress address(String server) {
+    URI url = URI.create(server);
+    return InetSocketAddress.createUnresolved(
+        url.getHost().replaceAll("[\\[\\]]", ""), url.getPort() < 0 ? HTTPS_PORT : url.getPort());
+  }
+
+  /// Returns the same settings for another server of the cluster.
+  Kubeconfig at(String other) {
+    return new Kubeconfig(other, proxy, tls, tlsServerName, ca, credentials, namespace, context);
+  }
+
+  /// @param timeout for the TCP connection, and again for the TLS handshake
+  PersistentClient newClient(Duration timeout) {
+    InetSocketAddress address = address(server);
+    TlsParameters parameters =
+        new TlsParameters(tls, tlsServerName.orElse(address.getHostString()))
+            .withHttp2(true)
+            .withHandshakeTimeout(timeout);
+    try {
+      String authority = URI.create(server).getRawAuthority().replaceFirst(".*@", "");
+      return new PersistentClient(
+              authority, Optional.of(parameters), () -> address, route(proxy, server))
+          .through((target, _, cancellation) -> Dialer.DIRECT.dial(target, timeout, cancellation));
+    } catch (OutboundException e) {
+      throw new IllegalStateException("proxy-url was valid", e);
     }
-    return Optional.of(
-        InetSocketAddress.createUnresolved(
-            url.getHost(), url.getPort() < 0 ? HTTP_PORT : url.getPort()));
   }
 
   private static ExecCredentialPlugin.Credentials credentialsFromPlugin(
@@ -122,7 +158,7 @@ record Kubeconfig(
             cluster);
   }
 
-  private static SSLContext tls(
+  private static TlsClient tls(
       KubeconfigEntry cluster,
       Optional<String> ca,
       Optional<ClientTls.Credentials> clientCertificate)
@@ -132,15 +168,10 @@ record Kubeconfig(
       throw cluster.error(
           "certificate-authority is not allowed together with insecure-skip-tls-verify");
     }
-    Optional<String> name = cluster.text("tls-server-name");
     try {
-      SSLContext context =
-          unverified
-              ? ClientTls.unverifiedContext(clientCertificate)
-              : ClientTls.context(ca, clientCertificate);
-      return name.isPresent() ? ServerNameSslContext.of(context, name.get()) : context;
-    } catch (IllegalArgumentException e) {
-      throw cluster.error("tls-server-name \"" + name.orElse("") + "\" is not a host name");
+      return unverified
+          ? TlsClient.unverified(clientCertificate)
+          : TlsClient.verifying(ca, clientCertificate);
     } catch (SpiException e) {
       throw cluster.error(String.valueOf(e.getMessage()));
     }

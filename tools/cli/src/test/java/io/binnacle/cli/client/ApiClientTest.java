@@ -113,6 +113,26 @@ class ApiClientTest {
   }
 
   @Test
+  void anAbandonedStreamDoesNotReachTheNextRequest() throws Exception {
+    try (ApiClient client = ApiClient.of(kubeconfig)) {
+      client.stream("/abandoned").close();
+      for (String path : List.of("/first", "/second")) {
+        try (InputStream body = client.stream(path)) {
+          assertThat(new String(body.readAllBytes(), UTF_8)).contains(path);
+        }
+      }
+    }
+  }
+
+  @Test
+  void theServersUrlCanHaveAPath() throws Exception {
+    try (ApiClient client = ApiClient.of(kubeconfig);
+        ApiClient behindProxy = client.at(client.server() + "/clusters/a")) {
+      assertThat(behindProxy.get("/x?y=z").object().text("path")).contains("/clusters/a/x");
+    }
+  }
+
+  @Test
   void sendsNoRequestToAnUntrustedServer() throws Exception {
     Pki foreign = Pki.open(directory.resolve("foreign"), List.of(), Clock.systemUTC());
     foreign.writeAdminKubeconfig(

@@ -233,9 +233,9 @@ class KubeconfigTest {
             "proxy-url: http://127.0.0.1:" + proxy.getLocalPort()),
         cluster(
             "a proxy of another sort",
-            "proxy-url is supported only as http://HOST:PORT",
+            "invalid proxy-url: the proxy scheme \"ftp\" is not supported",
             CA,
-            "proxy-url: socks5://127.0.0.1:1"),
+            "proxy-url: ftp://127.0.0.1:1"),
         cluster("no server", "the server's URL \"\" does not start with https://", "server: ''"),
         user(
             "a certificate in files",

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.dashboard;
 
+import io.binnacle.clients.http.StreamedResponse;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.connections.BudgetedHttpConnection;
@@ -23,7 +24,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -192,7 +192,7 @@ final class UiProxy implements AutoCloseable {
     for (String name : List.of("Accept", "Content-Type")) {
       headers.first(name).ifPresent(value -> forwarded.put(name, value));
     }
-    HttpResponse<InputStream> response;
+    StreamedResponse response;
     try {
       response = client.exchange(method, path.get(), forwarded, body);
     } catch (IllegalArgumentException e) {
@@ -202,10 +202,10 @@ final class UiProxy implements AutoCloseable {
       respond(context.res(), 502, String.valueOf(e.getMessage()));
       return;
     }
-    String type = response.headers().firstValue("Content-Type").orElse(TEXT);
-    context.status(response.statusCode()).contentType(contentType(path.get(), type));
+    String type = response.header("Content-Type").orElse(TEXT);
+    context.status(response.status()).contentType(contentType(path.get(), type));
     if (path.get().equals(PAGE)) {
-      context.header(POLICY, response.headers().firstValue(POLICY).orElse(SANDBOX));
+      context.header(POLICY, response.header(POLICY).orElse(SANDBOX));
     }
     if (path.get().equals(IDENTITY)) {
       client
@@ -275,7 +275,7 @@ final class UiProxy implements AutoCloseable {
     response.getOutputStream().write((text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Also ends the open responses, for which closing the client would wait.
+  /// Also ends the open responses.
   @Override
   public void close() throws IOException {
     javalin.stop();
