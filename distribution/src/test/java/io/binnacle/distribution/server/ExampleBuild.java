@@ -71,7 +71,10 @@ public final class ExampleBuild {
     assertThat(maven.waitFor(10, TimeUnit.MINUTES)).as("the build of %s ends", example).isTrue();
     assertThat(maven.exitValue()).as(Files.readString(log)).isZero();
     try (Stream<Path> built = Files.list(project.resolve("target"))) {
-      return built.filter(file -> file.toString().endsWith(".jar")).findFirst().orElseThrow();
+      return built
+          .filter(file -> file.getFileName().toString().matches(example + ".*[.]jar"))
+          .findFirst()
+          .orElseThrow();
     }
   }
 

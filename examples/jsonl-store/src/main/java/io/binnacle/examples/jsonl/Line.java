@@ -3,13 +3,13 @@ package io.binnacle.examples.jsonl;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
-import io.binnacle.spi.value.ListValue;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A line of the file. Keys and values are written as text if they are valid UTF-8, otherwise in
 /// Base64.
@@ -33,121 +33,109 @@ sealed interface Line {
   record Quota(long bytes) implements Line {}
 
   default String text() {
-    return Json.write(
-        switch (this) {
-          case Commit(long revision, List<Change> changes) ->
-              ObjectValue.builder()
-                  .put("revision", revision)
-                  .put(
-                      "changes",
-                      new ListValue(changes.stream().<Value>map(Line::ofChange).toList()))
-                  .build();
-          case Base(long revision, long lastLease) ->
-              ObjectValue.builder().put("base", revision).put("lastLease", lastLease).build();
-          case BaseEntry(Entry entry) -> ObjectValue.of("kept", ofEntry(entry));
-          case Compaction(long revision) -> ObjectValue.of("compacted", Value.of(revision));
-          case LeaseGrant(long id, Duration ttl) ->
-              ObjectValue.builder().put("granted", id).put("millis", ttl.toMillis()).build();
-          case LeaseEnd(long id) -> ObjectValue.of("revoked", Value.of(id));
-          case Quota(long bytes) -> ObjectValue.of("quota", Value.of(bytes));
-        });
+    ObjectNode line = JsonMapper.shared().createObjectNode();
+    switch (this) {
+      case Commit(long revision, List<Change> changes) -> {
+        ArrayNode array = line.put("revision", revision).putArray("changes");
+        changes.forEach(change -> putChange(array.addObject(), change));
+      }
+      case Base(long revision, long lastLease) ->
+          line.put("base", revision).put("lastLease", lastLease);
+      case BaseEntry(Entry entry) -> putEntry(line.putObject("kept"), entry);
+      case Compaction(long revision) -> line.put("compacted", revision);
+      case LeaseGrant(long id, Duration ttl) ->
+          line.put("granted", id).put("millis", ttl.toMillis());
+      case LeaseEnd(long id) -> line.put("revoked", id);
+      case Quota(long bytes) -> line.put("quota", bytes);
+    }
+    return line.toString();
   }
 
   /// Parses a line.
   ///
   /// @throws IllegalArgumentException when the line is malformed
   static Line of(String text) {
-    ObjectValue line = Json.read(text);
-    if (line.isEmpty()) {
-      throw new IllegalArgumentException("an empty object");
+    try {
+      return of(JsonMapper.shared().readTree(text));
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getOriginalMessage(), e);
     }
-    return switch (line.nameAt(0)) {
-      case "revision" -> {
-        List<Change> changes = new ArrayList<>();
-        for (Value change : line.items("changes")) {
-          changes.add(change(change));
-        }
-        yield new Commit(number(line, "revision"), changes);
-      }
+  }
+
+  private static Line of(JsonNode line) {
+    String type = line.propertyNames().stream().findFirst().orElse("");
+    return switch (type) {
+      case "revision" ->
+          new Commit(
+              number(line, "revision"),
+              line.path("changes").valueStream().map(Line::change).toList());
       case "base" -> new Base(number(line, "base"), number(line, "lastLease"));
-      case "kept" -> new BaseEntry(entry(line.object("kept").orElse(ObjectValue.empty())));
+      case "kept" -> new BaseEntry(entry(line.path("kept")));
       case "compacted" -> new Compaction(number(line, "compacted"));
       case "granted" ->
           new LeaseGrant(number(line, "granted"), Duration.ofMillis(number(line, "millis")));
       case "revoked" -> new LeaseEnd(number(line, "revoked"));
       case "quota" -> new Quota(number(line, "quota"));
-      default -> throw new IllegalArgumentException("unknown line \"" + line.nameAt(0) + "\"");
+      default -> throw new IllegalArgumentException("unknown line \"" + type + "\"");
     };
   }
 
-  private static ObjectValue ofChange(Change change) {
-    ObjectValue.Builder value = ObjectValue.builder();
+  private static void putChange(ObjectNode json, Change change) {
     switch (change) {
       case Change.Put put -> {
-        putBytes(value, "put", put.key());
-        putBytes(value, "value", put.value());
+        putBytes(json, "put", put.key());
+        putBytes(json, "value", put.value());
         if (put.leaseId() != 0) {
-          value.put("lease", put.leaseId());
+          json.put("lease", put.leaseId());
         }
       }
-      case Change.Delete delete -> putBytes(value, "delete", delete.key());
+      case Change.Delete delete -> putBytes(json, "delete", delete.key());
     }
-    return value.build();
   }
 
-  private static Change change(Value json) {
-    if (!(json instanceof ObjectValue value)) {
-      throw new IllegalArgumentException("a change that is not an object");
-    }
-    if (value.has("delete") || value.has("delete64")) {
-      return new Change.Delete(bytes(value, "delete"));
+  private static Change change(JsonNode json) {
+    if (json.has("delete") || json.has("delete64")) {
+      return new Change.Delete(bytes(json, "delete"));
     }
     return new Change.Put(
-        bytes(value, "put"), bytes(value, "value"), value.integer("lease").orElse(0L));
+        bytes(json, "put"), bytes(json, "value"), json.path("lease").longValue(0));
   }
 
-  private static ObjectValue ofEntry(Entry entry) {
-    ObjectValue.Builder value = ObjectValue.builder();
-    putBytes(value, "key", entry.key());
-    putBytes(value, "value", entry.value());
-    return value
-        .put("created", entry.createRevision())
+  private static void putEntry(ObjectNode json, Entry entry) {
+    putBytes(json, "key", entry.key());
+    putBytes(json, "value", entry.value());
+    json.put("created", entry.createRevision())
         .put("modified", entry.modRevision())
         .put("version", entry.version())
-        .put("lease", entry.leaseId())
-        .build();
+        .put("lease", entry.leaseId());
   }
 
-  private static Entry entry(ObjectValue value) {
+  private static Entry entry(JsonNode json) {
     return new Entry(
-        bytes(value, "key"),
-        bytes(value, "value"),
-        number(value, "created"),
-        number(value, "modified"),
-        number(value, "version"),
-        number(value, "lease"));
+        bytes(json, "key"),
+        bytes(json, "value"),
+        number(json, "created"),
+        number(json, "modified"),
+        number(json, "version"),
+        number(json, "lease"));
   }
 
-  private static void putBytes(ObjectValue.Builder value, String name, Bytes bytes) {
+  private static void putBytes(ObjectNode json, String name, Bytes bytes) {
     String text = bytes.utf8();
     if (Bytes.utf8(text).equals(bytes)) {
-      value.put(name, text);
+      json.put(name, text);
     } else {
-      value.put(name + "64", Base64.getEncoder().encodeToString(bytes.toArray()));
+      json.put(name + "64", bytes.toArray());
     }
   }
 
-  private static Bytes bytes(ObjectValue value, String name) {
-    return value
-        .text(name)
-        .map(Bytes::utf8)
-        .or(() -> value.text(name + "64").map(t -> Bytes.wrap(Base64.getDecoder().decode(t))))
-        .orElseThrow(() -> new IllegalArgumentException("no \"" + name + "\""));
+  private static Bytes bytes(JsonNode json, String name) {
+    return json.has(name + "64")
+        ? Bytes.wrap(json.path(name + "64").binaryValue())
+        : Bytes.utf8(json.required(name).stringValue());
   }
 
-  private static long number(ObjectValue value, String name) {
-    return value
-        .integer(name)
-        .orElseThrow(() -> new IllegalArgumentException("no \"" + name + "\""));
+  private static long number(JsonNode json, String name) {
+    return json.required(name).longValue();
   }
 }
