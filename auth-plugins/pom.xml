@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>x509</artifactId>
     </dependency>
     <dependency>

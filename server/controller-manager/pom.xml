@@ -38,8 +38,8 @@
       <artifactId>kernel</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>kernel</artifactId>
     </dependency>
     <dependency>

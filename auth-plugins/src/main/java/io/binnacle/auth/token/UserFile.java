@@ -1,17 +1,8 @@
 package io.binnacle.auth.token;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.UserInfo;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,7 +69,7 @@ final class UserFile {
     List<Entry> entries = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     int lineNumber = 0;
-    for (String line : readText().split("\\r\\n|\\r|\\n", -1)) {
+    for (String line : TextFile.read(file).split("\\r\\n|\\r|\\n", -1)) {
       lineNumber++;
       if (line.stripLeading().startsWith("#")) {
         checkComment(line.stripLeading().substring(1), lineNumber);
@@ -107,43 +98,6 @@ final class UserFile {
 
   private void warn(int lineNumber, String problem) {
     warnings.accept(file + ":" + lineNumber + ": " + problem);
-  }
-
-  private String readText() throws SpiException {
-    byte[] content;
-    try {
-      content = Files.readAllBytes(file);
-    } catch (IOException e) {
-      String reason =
-          switch (e) {
-            case NoSuchFileException _ -> "there is no such file";
-            case AccessDeniedException _ -> "permission denied";
-            default -> String.valueOf(e.getMessage());
-          };
-      throw SpiException.misconfigured(
-          file + ": the " + secret + " file cannot be read (" + reason + ")");
-    }
-    boolean utf16 =
-        content.length >= 2
-            && ((content[0] == (byte) 0xFF && content[1] == (byte) 0xFE)
-                || (content[0] == (byte) 0xFE && content[1] == (byte) 0xFF));
-    return decode(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-  }
-
-  /// Decodes the file without its byte-order mark, which would become a part of the first token.
-  private String decode(byte[] content, Charset encoding) throws SpiException {
-    CharsetDecoder decoder = encoding.newDecoder();
-    CharBuffer decoded = CharBuffer.allocate(content.length + 1);
-    CoderResult result = decoder.decode(ByteBuffer.wrap(content), decoded, true);
-    String text = decoded.flip().toString();
-    if (result.isError()) {
-      int line = 1 + (int) text.chars().filter(letter -> letter == '\n').count();
-      throw invalid(line, "is not " + encoding + " text; save the file as UTF-8");
-    }
-    if (text.indexOf('\0') >= 0) {
-      throw invalid(1, "is UTF-16 without a byte-order mark, or not text; save the file as UTF-8");
-    }
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   /// Authors trust a header in a comment as much as any other.

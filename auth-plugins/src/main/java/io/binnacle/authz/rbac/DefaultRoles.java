@@ -1,6 +1,6 @@
 package io.binnacle.authz.rbac;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.apimachinery.schema.VersionRange;
 import io.binnacle.apimachinery.value.ObjectValues;
@@ -11,9 +11,7 @@ import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /// Reads the default roles and bindings of Kubernetes, and those that kubeadm adds, from
 /// `roles.txt`, whose first lines describe its format.
@@ -26,8 +24,8 @@ final class DefaultRoles {
   /// More different APIs than this in one process are rare, and only cost time to read again.
   private static final int MOST_SHARED = 16;
 
-  private static final Map<KubernetesFeatures, List<ObjectValue>> SHARED =
-      Collections.synchronizedMap(new LruMap<>(MOST_SHARED));
+  private static final BoundedCache<KubernetesFeatures, List<ObjectValue>> SHARED =
+      new BoundedCache<>(MOST_SHARED);
 
   private final List<ObjectValue> objects = new ArrayList<>();
   private String kind = "";
@@ -38,7 +36,7 @@ final class DefaultRoles {
 
   /// Returns the roles and bindings of control planes with these features, which all of them share.
   static List<ObjectValue> objects(KubernetesFeatures features) {
-    return SHARED.computeIfAbsent(features, DefaultRoles::read);
+    return SHARED.get(features, DefaultRoles::read);
   }
 
   private static List<ObjectValue> read(KubernetesFeatures features) {

@@ -215,8 +215,6 @@ class TokenFileAuthenticatorTest {
         catchThrowableOfType(
             SpiException.class,
             () -> new TokenFileAuthenticator(file(), new FakePluginContext() {}).start());
-    assertThat(failure.getMessage())
-        .startsWith(file() + ": the token file cannot be read (")
-        .doesNotContain("\n");
+    assertThat(failure.getMessage()).startsWith(file() + ": cannot be read: ").doesNotContain("\n");
   }
 }

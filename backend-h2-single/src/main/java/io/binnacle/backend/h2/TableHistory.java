@@ -1,5 +1,6 @@
 package io.binnacle.backend.h2;
 
+import io.binnacle.apimachinery.cache.LruMap;
 import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.EntryTree;
@@ -37,8 +38,8 @@ final class TableHistory implements History {
   private final Tables tables;
   private final LargeValues largeValues;
 
-  /// Guarded by this. Not a Caffeine cache, which every start would have to load.
-  private final LinkedHashMap<Long, EntryTree> cache = new LinkedHashMap<>();
+  /// Guarded by this.
+  private final Map<Long, EntryTree> cache = new LruMap<>(CACHE_SIZE);
 
   TableHistory(Tables tables, LargeValues largeValues) {
     this.tables = tables;
@@ -48,14 +49,10 @@ final class TableHistory implements History {
   @Override
   public synchronized EntryTree at(long revision, StoreRevision oldestInMemory)
       throws StorageException {
-    // Removed and added again, so that the least recently used state comes first.
-    EntryTree state = cache.remove(revision);
+    EntryTree state = cache.get(revision);
     if (state == null) {
       state = undo(revision, oldestInMemory);
-    }
-    cache.put(revision, state);
-    if (cache.size() > CACHE_SIZE) {
-      cache.pollFirstEntry();
+      cache.put(revision, state);
     }
     return state;
   }

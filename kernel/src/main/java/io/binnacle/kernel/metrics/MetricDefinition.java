@@ -11,7 +11,8 @@ public record MetricDefinition(
   public enum MetricType {
     COUNTER,
     GAUGE,
-    HISTOGRAM
+    HISTOGRAM,
+    SUMMARY
   }
 
   String[] labelNames() {

@@ -1,5 +1,8 @@
 package io.binnacle.kernel.metrics;
 
+import io.prometheus.metrics.core.metrics.Summary;
+import java.util.function.Supplier;
+import java.util.HashMap;
 import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -8,7 +11,6 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.Collector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -36,11 +38,13 @@ public final class MetricRegistry {
   /// By name. A `PrometheusRegistry` would take more memory than the metrics themselves.
   private final Map<String, Collector> collectors = new ConcurrentHashMap<>();
 
-  private final PrometheusRegistry prometheus = new PrometheusRegistry();
+  private final Map<SeriesId, Collector> extensionSeries = new ConcurrentHashMap<>();
   private final List<MetricRegistry> children = new CopyOnWriteArrayList<>();
   private final List<Runnable> updates = new CopyOnWriteArrayList<>();
   private final Map<Class<?>, Object> groups = new ConcurrentHashMap<>();
-  private final Set<String> reportedDuplicates = ConcurrentHashMap.newKeySet();
+  private final Set<String> omittedNames = ConcurrentHashMap.newKeySet();
+
+  private record SeriesId(String name, Labels labels) {}
 
   /// @param metric its name must end with `_total`
   public Counter counter(MetricDefinition metric) {
@@ -65,6 +69,18 @@ public final class MetricRegistry {
             .build();
     add(metric, MetricType.GAUGE, gauge);
     return gauge;
+  }
+
+  Summary summary(MetricDefinition metric) {
+    Summary summary =
+        Summary.builder()
+            .name(metric.name())
+            .help(metric.help())
+            .labelNames(metric.labelNames())
+            .withoutExemplars()
+            .build();
+    add(metric, MetricType.SUMMARY, summary);
+    return summary;
   }
 
   public Histogram histogram(MetricDefinition metric) {
@@ -147,10 +163,10 @@ public final class MetricRegistry {
     return type.cast(groups.computeIfAbsent(type, _ -> constructor.apply(this)));
   }
 
-  /// Returns the registry for Micrometer. Its metrics cannot replace those that are registered
-  /// here.
-  PrometheusRegistry prometheus() {
-    return prometheus;
+  /// Returns a time series of an extension, which the first call creates. It cannot replace a
+  /// metric that the other methods register.
+  Collector series(String name, Labels labels, Supplier<Collector> creator) {
+    return extensionSeries.computeIfAbsent(new SeriesId(name, labels), _ -> creator.get());
   }
 
   /// Returns all metrics in the Prometheus text format.
@@ -192,18 +208,31 @@ public final class MetricRegistry {
     List<MetricSnapshot> snapshots = new ArrayList<>();
     collectors.values().forEach(collector -> snapshots.add(collector.collect()));
     Set<String> names = snapshots.stream().map(MetricRegistry::nameOf).collect(Collectors.toSet());
-    for (MetricSnapshot other : prometheus.scrape()) {
-      if (!names.contains(nameOf(other))) {
-        snapshots.add(other);
-      } else if (reportedDuplicates.add(nameOf(other))) {
-        LOG.atWarn()
-            .addKeyValue("metric", nameOf(other))
-            .log(
-                "a metric has the name of a built-in one and is omitted; rename it in the plugin"
-                    + " that registers it");
-      }
-    }
+    Map<String, Class<?>> types = new HashMap<>();
+    extensionSeries.forEach(
+        (id, series) -> {
+          try {
+            MetricSnapshot snapshot = series.collect();
+            Class<?> type = types.computeIfAbsent(nameOf(snapshot), _ -> snapshot.getClass());
+            if (names.contains(nameOf(snapshot)) || type != snapshot.getClass()) {
+              logOmission(id, "another metric has its name");
+            } else {
+              snapshots.add(snapshot);
+            }
+          } catch (RuntimeException e) {
+            logOmission(id, e.toString());
+          }
+        });
     return new MetricSnapshots(snapshots);
+  }
+
+  private void logOmission(SeriesId id, String reason) {
+    if (omittedNames.add(id.name())) {
+      LOG.atWarn()
+          .addKeyValue("metric", id.name())
+          .addKeyValue("reason", reason)
+          .log("omitting a metric; fix the plugin that registers it");
+    }
   }
 
   private static String nameOf(MetricSnapshot snapshot) {

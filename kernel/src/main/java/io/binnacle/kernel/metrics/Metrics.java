@@ -5,24 +5,12 @@ import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
 import io.binnacle.memory.ConnectionBudget;
 import io.binnacle.memory.MemoryBudget;
 import io.binnacle.spi.Meters;
-import io.micrometer.core.instrument.Clock;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Timer;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.core.metrics.Info;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
-import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -32,14 +20,12 @@ public final class Metrics implements AutoCloseable {
   public static final String PLUGIN_HELP = "Exported by a plugin. See the plugin's documentation.";
 
   /// The default buckets of Prometheus' client library for Go.
-  private static final Duration[] DEFAULT_BUCKETS =
+  private static final List<Duration> DEFAULT_BUCKETS =
       LongStream.of(5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000)
           .mapToObj(Duration::ofMillis)
-          .toArray(Duration[]::new);
+          .toList();
 
   private final MetricRegistry registry = new MetricRegistry();
-  private final PrometheusMeterRegistry micrometer =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry.prometheus(), Clock.SYSTEM);
   private final ProcessMetrics.Use process = ProcessMetrics.use();
   private final RequestMetrics requests = new RequestMetrics(registry);
   private final InflightMetrics inflight = new InflightMetrics(registry);
@@ -48,11 +34,6 @@ public final class Metrics implements AutoCloseable {
   private final AccessMetrics access = new AccessMetrics(registry);
   private final Histogram certificateLifetimes =
       registry.histogram(KERNEL.get("apiserver_client_certificate_expiration_seconds"));
-  private final Map<String, Info> infos = new ConcurrentHashMap<>();
-
-  /// Keeps the suppliers of counters, to which Micrometer has only weak references.
-  private final Collection<DoubleSupplier> totals = new ConcurrentLinkedQueue<>();
-
   private final Map<String, String> helpTexts;
 
   /// Creates metrics without help texts for [Meters], for callers that serve no `/metrics`.
@@ -122,15 +103,9 @@ public final class Metrics implements AutoCloseable {
 
   /// Shows the version of the server as `kubernetes_build_info`. To be called once.
   public void showVersion(Map<String, String> labels) {
-    Info.builder()
-        .name("kubernetes_build_info")
-        .help(
-            "A metric with a constant '1' value labeled by major, minor, git version, git commit,"
-                + " git tree state, build date, Go version, and compiler from which Kubernetes was"
-                + " built, and platform on which it is running.")
-        .labelNames(labels.keySet().toArray(String[]::new))
-        .register(registry.prometheus())
-        .addLabelValues(labels.values().toArray(String[]::new));
+    MetricDefinition metric = KERNEL.get("kubernetes_build_info");
+    String[] values = metric.labels().stream().map(labels::get).toArray(String[]::new);
+    registry.gaugesFrom(metric, series -> series.call(1, values));
   }
 
   /// All metrics in Prometheus' text format.
@@ -146,122 +121,16 @@ public final class Metrics implements AutoCloseable {
   ///
   /// @param prefix follows `binnacle_` in their names
   public Meters meters(String prefix) {
-    return new PrefixedMeters("binnacle_" + prefix.replace('-', '_') + "_", new Duration[0]);
+    return new PrefixedMeters(registry, helpTexts, "binnacle_" + prefix + "_", List.of());
   }
 
   /// Creates metrics that have kube-apiserver's names.
   public Meters kubernetesMeters() {
-    return new PrefixedMeters("", DEFAULT_BUCKETS);
-  }
-
-  private String helpOf(String exportedName) {
-    return helpTexts.getOrDefault(exportedName, PLUGIN_HELP);
-  }
-
-  private Timer timerOf(String name, Duration[] buckets, String... tags) {
-    return Timer.builder(name)
-        .description(helpOf(name + "_seconds"))
-        .tags(tags)
-        .serviceLevelObjectives(buckets)
-        .register(micrometer);
-  }
-
-  private final class PrefixedMeters implements Meters {
-    private final String prefix;
-    private final Duration[] buckets;
-
-    PrefixedMeters(String prefix, Duration[] buckets) {
-      this.prefix = prefix;
-      this.buckets = buckets;
-    }
-
-    @Override
-    public Counter counter(String name, String... tags) {
-      var counter =
-          io.micrometer.core.instrument.Counter.builder(prefix + name)
-              .description(helpOf(prefix + name + "_total"))
-              .tags(tags)
-              .register(micrometer);
-      return counter::increment;
-    }
-
-    @Override
-    public Meters.Timer timer(String name, String... tags) {
-      return timerOf(prefix + name, buckets, tags)::record;
-    }
-
-    @Override
-    public Meters.Timer timer(String name, List<Duration> ownBuckets, String... tags) {
-      return timerOf(prefix + name, ownBuckets.toArray(Duration[]::new), tags)::record;
-    }
-
-    @Override
-    public void counter(String name, DoubleSupplier total, String... tags) {
-      totals.add(total);
-      FunctionCounter.builder(prefix + name, total, DoubleSupplier::getAsDouble)
-          .description(helpOf(prefix + name + "_total"))
-          .tags(tags)
-          .register(micrometer);
-    }
-
-    @Override
-    public void gauge(String name, DoubleSupplier value, String... tags) {
-      Gauge.builder(prefix + name, value::getAsDouble)
-          .description(helpOf(prefix + name))
-          .tags(tags)
-          .register(micrometer);
-    }
-
-    @Override
-    public Meters.InfoMetric info(String name, String label, String... tags) {
-      List<String> labels = new ArrayList<>();
-      List<String> values = new ArrayList<>();
-      for (int i = 0; i < tags.length; i += 2) {
-        labels.add(tags[i]);
-        values.add(tags[i + 1]);
-      }
-      labels.add(label);
-      Info metric =
-          infos.computeIfAbsent(
-              prefix + name,
-              full ->
-                  Info.builder()
-                      .name(full)
-                      .help(helpOf(full + "_info"))
-                      .labelNames(labels.toArray(String[]::new))
-                      .register(registry.prometheus()));
-      return new SingleRowInfo(metric, values);
-    }
-  }
-
-  /// An info metric with a single row, which shows the text that was set last.
-  private static final class SingleRowInfo implements Meters.InfoMetric {
-    private final Info metric;
-    private final List<String> values;
-    private String current = "";
-
-    SingleRowInfo(Info metric, List<String> values) {
-      this.metric = metric;
-      this.values = values;
-    }
-
-    @Override
-    public synchronized void set(String text) {
-      metric.remove(row(current));
-      metric.addLabelValues(row(text));
-      current = text;
-    }
-
-    private String[] row(String text) {
-      List<String> row = new ArrayList<>(values);
-      row.add(text);
-      return row.toArray(String[]::new);
-    }
+    return new PrefixedMeters(registry, helpTexts, "", DEFAULT_BUCKETS);
   }
 
   @Override
   public void close() {
     process.close();
-    micrometer.close();
   }
 }

@@ -4,12 +4,6 @@ import static io.binnacle.kernel.metrics.MetricTable.KERNEL;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.micrometer.core.instrument.Clock;
-import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
-import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -31,9 +25,7 @@ final class ProcessMetrics {
   private static @Nullable ProcessMetrics current;
 
   private final MetricRegistry metrics = new MetricRegistry();
-  private final PrometheusMeterRegistry micrometer =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, metrics.prometheus(), Clock.SYSTEM);
-  private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
+  private final GarbageCollectionMetrics garbageCollections = new GarbageCollectionMetrics(metrics);
 
   /// One server's use of the metrics. Closing the last one removes the listener from the JVM.
   final class Use {
@@ -47,9 +39,7 @@ final class ProcessMetrics {
   }
 
   private ProcessMetrics() {
-    new JvmMemoryMetrics().bindTo(micrometer);
-    new ProcessorMetrics().bindTo(micrometer);
-    garbageCollections.bindTo(micrometer);
+    JvmMemoryMetrics.register(metrics);
     register(metrics);
   }
 
@@ -65,7 +55,6 @@ final class ProcessMetrics {
   private static synchronized void release(Use use) {
     if (USES.remove(use) && USES.isEmpty() && current != null) {
       current.garbageCollections.close();
-      current.micrometer.close();
       current = null;
     }
   }
@@ -75,6 +64,11 @@ final class ProcessMetrics {
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
       registry.counterFrom(
           KERNEL.get("process_cpu_seconds_total"), () -> system.getProcessCpuTime() / 1e9);
+      registry.counterFrom(KERNEL.get("process_cpu_time_ns_total"), system::getProcessCpuTime);
+      registry.gaugeFrom(KERNEL.get("process_cpu_usage"), system::getProcessCpuLoad);
+      registry.gaugeFrom(KERNEL.get("system_cpu_count"), system::getAvailableProcessors);
+      registry.gaugeFrom(KERNEL.get("system_cpu_usage"), system::getCpuLoad);
+      registry.gaugeFrom(KERNEL.get("system_load_average_1m"), system::getSystemLoadAverage);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
       registry.gaugeFrom(KERNEL.get("process_open_fds"), system::getOpenFileDescriptorCount);

@@ -41,7 +41,6 @@ public final class RequestMetrics {
 
   private final RecentRequests recent = new RecentRequests(System::nanoTime);
   private final Map<RequestLabels, RequestSeries> remembered = new ConcurrentHashMap<>();
-  private final Map<List<String>, RecentMaximum> longest = new ConcurrentHashMap<>();
   private final Set<RequestLabels> combinations = ConcurrentHashMap.newKeySet();
 
   /// The time series of requests with the same labels.
@@ -50,7 +49,6 @@ public final class RequestMetrics {
   private record RequestSeries(
       CounterDataPoint total,
       Histogram.Series duration,
-      RecentMaximum longest,
       Histogram.Series sliDuration,
       Optional<Histogram.Series> responseSizes) {}
 
@@ -64,11 +62,6 @@ public final class RequestMetrics {
     deprecated = registry.gauge(KERNEL.get("apiserver_requested_deprecated_apis"));
     watchEvents = registry.counter(KERNEL.get("apiserver_watch_events_total"));
     watchEventSizes = registry.histogram(KERNEL.get("apiserver_watch_events_sizes"));
-    registry.gaugesFrom(
-        KERNEL.get("apiserver_request_duration_seconds_max"),
-        series ->
-            longest.forEach(
-                (labels, maximum) -> series.call(maximum.read(), labels.toArray(String[]::new))));
   }
 
   /// Records a request that has been answered.
@@ -80,7 +73,6 @@ public final class RequestMetrics {
     double seconds = time.toNanos() / 1e9;
     series.total.inc();
     series.duration.observe(seconds);
-    series.longest.observe(seconds);
     if (labels.dryRun().isEmpty()) {
       series.sliDuration.observe(seconds - excluded.toNanos() / 1e9);
     }
@@ -161,7 +153,6 @@ public final class RequestMetrics {
     return new RequestSeries(
         total.labelValues(withCode),
         duration.labelValues(withDryRun),
-        longest.computeIfAbsent(List.of(withDryRun), _ -> new RecentMaximum()),
         sliDuration.labelValues(valuesOf(labels)),
         READING.contains(labels.verb())
             ? Optional.of(responseSizes.labelValues(valuesOf(labels)))

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonNameCache;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// What the [ObjectVersion]s of one resource have in common. Each has one reference to all of it,
 /// which keeps them small. Thread-safe.
 final class VersionContext {
-  private static final WeakValueCache<List<String>, PartialJsonReader> READERS =
-      new WeakValueCache<>();
+  private static final BoundedCache<List<String>, PartialJsonReader> READERS =
+      BoundedCache.whileReferenced();
 
   private final DerivedFormsCache formsCache;
   private final StorageConversion conversionOnRead;
@@ -36,7 +36,8 @@ final class VersionContext {
     this.paths = fields.stream().map(field -> field.split("\\.", -1)).toList();
     Stream<String> selected = Stream.concat(Stream.of("metadata.labels"), fields.stream());
     this.selectorReader =
-        READERS.get(fields, () -> PartialJsonReader.only(selected.toArray(String[]::new)));
+        READERS.getWithoutWaiting(
+            fields, () -> PartialJsonReader.only(selected.toArray(String[]::new)));
   }
 
   DerivedFormsCache formsCache() {

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.metrics;
 
+import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
@@ -86,13 +87,6 @@ class MetricsTest {
   }
 
   @Test
-  void theLongestRequestIsExportedOnceForAllStatusCodes() {
-    metrics.requests().record(labels(200), Duration.ofSeconds(2), Duration.ZERO);
-    metrics.requests().record(labels(404), Duration.ofSeconds(1), Duration.ZERO);
-    assertThat(value("apiserver_request_duration_seconds_max")).isEqualTo(2);
-  }
-
-  @Test
   void theNumberOfRequestSeriesIsBounded() {
     for (int code = 0; code < 50_002; code++) {
       metrics.requests().countTermination(labels(code));
@@ -152,6 +146,52 @@ class MetricsTest {
     assertThat(value("binnacle_storage_h2_size")).isEqualTo(7);
     size.set(8);
     assertThat(value("binnacle_storage_h2_size")).isEqualTo(8);
+  }
+
+  @Test
+  void theTimeSeriesOfAMeterAreOneMetric() {
+    Meters meters = metrics.meters("a.b");
+    meters.counter("calls_total", "result", "success").increment();
+    meters.counter("calls", "result", "failure").add(2);
+    Meters.InfoMetric info = meters.info("config", "hash", "file", "f");
+    info.set("old");
+    info.set("new");
+
+    assertThat(scrape())
+        .containsOnlyOnce("# TYPE binnacle_a_b_calls_total counter\n")
+        .contains("binnacle_a_b_config_info{file=\"f\",hash=\"new\"} 1\n")
+        .doesNotContain("hash=\"old\"");
+    assertThat(value("binnacle_a_b_calls_total", "success")).isEqualTo(1);
+    assertThat(value("binnacle_a_b_calls_total", "failure")).isEqualTo(2);
+  }
+
+  @Test
+  void aBrokenMeterDoesNotFailTheScrape() {
+    Meters meters = metrics.meters("a");
+    meters.gauge(
+        "broken",
+        () -> {
+          throw new IllegalStateException("planted");
+        });
+    meters.counter("negative", () -> -1);
+    meters.gauge("twice_seconds", () -> 1, "as", "gauge");
+    meters.timer("twice", "as", "timer").record(Duration.ZERO);
+    meters.gauge("intact", () -> 7);
+
+    assertThat(value("binnacle_a_intact")).isEqualTo(7);
+    assertThat(scrape())
+        .containsOnlyOnce("# TYPE binnacle_a_twice_seconds ")
+        .doesNotContain("binnacle_a_broken", "binnacle_a_negative");
+  }
+
+  @Test
+  void garbageCollectionsAreMeasured() throws Exception {
+    System.gc();
+
+    Polling.eventually(() -> scrape().contains("cause=\"System.gc()\""));
+    Polling.eventually(() -> value("jvm_gc_memory_allocated_bytes_total") > 1e6);
+    assertThat(value("jvm_gc_live_data_size_bytes"))
+        .isBetween(1e6, value("jvm_gc_max_data_size_bytes"));
   }
 
   @Test

@@ -20,8 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// - A member of another JSON type is an error: `"1"` is not a number.
 /// - A record's constructor rejects values with an [IllegalArgumentException].
 ///
-/// The first call loads Jackson, which takes several hundred milliseconds, so a server must not use
-/// this class before it is ready. Thread-safe.
+/// Thread-safe.
 public final class Json {
   private static final JsonMapper MAPPER = MapperSettings.newMapper();
 

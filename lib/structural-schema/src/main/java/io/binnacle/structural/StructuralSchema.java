@@ -2,7 +2,7 @@ package io.binnacle.structural;
 
 import io.binnacle.apimachinery.apply.BuiltInShapes;
 import io.binnacle.apimachinery.apply.Shape.ObjectShape;
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.LargeStackThread;
 import io.binnacle.apimachinery.error.FieldError;
@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// Making an instance compiles the schema, which takes long: make it on first use and keep it.
 /// Immutable and thread-safe.
 public final class StructuralSchema {
-  private static final WeakValueCache<Source, StructuralSchema> SHARED = new WeakValueCache<>();
+  private static final BoundedCache<Source, StructuralSchema> SHARED =
+      BoundedCache.whileReferenced();
 
   private final KubernetesVersion version;
   private final SchemaNode root;
@@ -74,7 +75,7 @@ public final class StructuralSchema {
     // Schemas may be nested as deeply as request bodies, which is too deep for the caller's stack.
     return LargeStackThread.run(
         () ->
-            SHARED.get(
+            SHARED.getWithoutWaiting(
                 new Source(
                     version, Sha256.hex(JsonWriter.write(openApiSchema)), preserveUnknownFields),
                 () -> compile(version, openApiSchema, preserveUnknownFields)));

@@ -1,6 +1,6 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -24,12 +24,13 @@ record MutatingExpressions(
   /// @param expression makes an `Object` with the fields to set
   record ApplyMutation(CompiledExpression expression) implements PolicyMutation {}
 
-  private static final WeakValueCache<CompiledPolicyKey, MutatingExpressions> SHARED =
-      new WeakValueCache<>();
+  private static final BoundedCache<CompiledPolicyKey, MutatingExpressions> SHARED =
+      BoundedCache.whileReferenced();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static MutatingExpressions of(KubernetesVersion version, ObjectValue spec) {
-    return SHARED.get(CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
+    return SHARED.getWithoutWaiting(
+        CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
   }
 
   private static MutatingExpressions compile(KubernetesVersion version, ObjectValue spec) {

@@ -1,6 +1,6 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -25,12 +25,13 @@ record ValidatingExpressions(
   /// An annotation for the audit event.
   record Annotation(String key, CompiledExpression value) {}
 
-  private static final WeakValueCache<CompiledPolicyKey, ValidatingExpressions> SHARED =
-      new WeakValueCache<>();
+  private static final BoundedCache<CompiledPolicyKey, ValidatingExpressions> SHARED =
+      BoundedCache.whileReferenced();
 
   /// Compiles the `spec` of a policy, unless the same one is in use in this process.
   static ValidatingExpressions of(KubernetesVersion version, ObjectValue spec) {
-    return SHARED.get(CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
+    return SHARED.getWithoutWaiting(
+        CompiledPolicyKey.of(version, spec), () -> compile(version, spec));
   }
 
   private static ValidatingExpressions compile(KubernetesVersion version, ObjectValue spec) {

@@ -1,6 +1,6 @@
 package io.binnacle.apis;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.admissionregistration.MutatingAdmissionPolicyKind;
 import io.binnacle.apis.admissionregistration.PolicyBindingKind;
@@ -78,9 +78,7 @@ import io.binnacle.apis.storagemigration.StorageVersionMigrationKind;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /// Registers the built-in kinds. A server does not read them here: it gets a [KubernetesApi] with
 /// its options. Thread-safe.
@@ -88,14 +86,14 @@ public final class BuiltInApis {
   /// More different APIs than this in one process are rare, and only cost time to build again.
   private static final int MOST_SHARED = 16;
 
-  private static final Map<KubernetesFeatures, KubernetesApi> SHARED =
-      Collections.synchronizedMap(new LruMap<>(MOST_SHARED));
+  private static final BoundedCache<KubernetesFeatures, KubernetesApi> SHARED =
+      new BoundedCache<>(MOST_SHARED);
 
   private BuiltInApis() {}
 
   /// Returns the API of control planes with these features, which all of them share.
   public static KubernetesApi of(KubernetesFeatures features) {
-    return SHARED.computeIfAbsent(features, BuiltInApis::build);
+    return SHARED.get(features, BuiltInApis::build);
   }
 
   /// Returns the API of a control plane whose version and features are not specified. For tests.

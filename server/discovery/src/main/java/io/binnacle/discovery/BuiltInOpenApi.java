@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.discovery.OpenApi2Encoding.Part;
@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The encoded OpenAPI documents of the built-in resources, which take several megabytes. They are
 /// created on first use, once for all servers of the process that have the same API. Thread-safe.
 final class BuiltInOpenApi {
-  private static final WeakValueCache<ResourceCatalog, BuiltInOpenApi> SHARED =
-      new WeakValueCache<>();
+  private static final BoundedCache<ResourceCatalog, BuiltInOpenApi> SHARED =
+      BoundedCache.whileReferenced();
 
   private final OpenApiDocuments documents;
   private final SortedSet<String> names;
@@ -36,7 +36,7 @@ final class BuiltInOpenApi {
 
   /// @param builtIn the catalog of the built-in resources
   static BuiltInOpenApi of(ResourceCatalog builtIn) {
-    return SHARED.get(builtIn, () -> new BuiltInOpenApi(builtIn));
+    return SHARED.getWithoutWaiting(builtIn, () -> new BuiltInOpenApi(builtIn));
   }
 
   /// See [OpenApiDocuments#names].

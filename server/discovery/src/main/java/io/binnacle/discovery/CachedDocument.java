@@ -1,6 +1,6 @@
 package io.binnacle.discovery;
 
-import io.binnacle.apimachinery.cache.WeakValueCache;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.ProtobufWriter;
@@ -34,7 +34,7 @@ final class CachedDocument {
   private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
   /// By hash: most documents are the same for all servers of the process.
-  private static final WeakValueCache<String, CachedDocument> SHARED = new WeakValueCache<>();
+  private static final BoundedCache<String, CachedDocument> SHARED = BoundedCache.whileReferenced();
 
   private final byte[] bytes;
   private final EntityTag tag;
@@ -49,7 +49,7 @@ final class CachedDocument {
     byte[] bytes = Arrays.copyOf(json, json.length + 1);
     bytes[json.length] = '\n';
     String hash = hash(json);
-    return SHARED.get(hash, () -> new CachedDocument(bytes, new EntityTag(hash)));
+    return SHARED.getWithoutWaiting(hash, () -> new CachedDocument(bytes, new EntityTag(hash)));
   }
 
   /// Returns the SHA-512 hash of a document in hexadecimal, for its ETag.

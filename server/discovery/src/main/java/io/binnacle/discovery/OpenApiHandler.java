@@ -1,5 +1,7 @@
 package io.binnacle.discovery;
 
+import java.time.Duration;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.discovery.OpenApi2Encoding.Part;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
 public final class OpenApiHandler implements PathHandler {
   private static final String V2 = "/openapi/v2";
   private static final String JSON = "application/json";
-  private static final long KEPT_SECONDS = 60;
+  private static final Duration KEPT = Duration.ofMinutes(1);
 
   /// The key of the only value in [#customDocuments].
   private static final String ONLY_KEY = "";
@@ -57,12 +58,12 @@ public final class OpenApiHandler implements PathHandler {
   private final BuiltInOpenApi documents;
   private final Clock clock;
   private final AtomicReference<OpenApiIndex> index = new AtomicReference<>();
-  private final RecentlyUsedCache<CustomOpenApiDocuments> customDocuments =
-      new RecentlyUsedCache<>();
-  private final RecentlyUsedCache<byte[]> customOpenApi3 = new RecentlyUsedCache<>();
-  private final RecentlyUsedCache<byte[]> protobufOpenApi3 = new RecentlyUsedCache<>();
-  private final RecentlyUsedCache<Part> customOpenApi2 = new RecentlyUsedCache<>();
-  private final RecentlyUsedCache<RemotePart> remoteOpenApi2 = new RecentlyUsedCache<>();
+  private final BoundedCache<String, CustomOpenApiDocuments> customDocuments =
+      BoundedCache.whileUsed(KEPT);
+  private final BoundedCache<String, byte[]> customOpenApi3 = BoundedCache.whileUsed(KEPT);
+  private final BoundedCache<String, byte[]> protobufOpenApi3 = BoundedCache.whileUsed(KEPT);
+  private final BoundedCache<String, Part> customOpenApi2 = BoundedCache.whileUsed(KEPT);
+  private final BoundedCache<String, RemotePart> remoteOpenApi2 = BoundedCache.whileUsed(KEPT);
 
   /// The documents of other servers, merged.
   ///
@@ -88,12 +89,12 @@ public final class OpenApiHandler implements PathHandler {
   /// interrupted.
   public void run() throws InterruptedException {
     while (true) {
-      TimeUnit.SECONDS.sleep(KEPT_SECONDS);
-      customDocuments.dropUnused();
-      customOpenApi3.dropUnused();
-      protobufOpenApi3.dropUnused();
-      customOpenApi2.dropUnused();
-      remoteOpenApi2.dropUnused();
+      Thread.sleep(KEPT);
+      customDocuments.dropExpired();
+      customOpenApi3.dropExpired();
+      protobufOpenApi3.dropExpired();
+      customOpenApi2.dropExpired();
+      remoteOpenApi2.dropExpired();
     }
   }
 
@@ -160,14 +161,14 @@ public final class OpenApiHandler implements PathHandler {
     Optional<RemoteVersion.OpenApi2> remote = current.documentToConvert(name);
     if (remote.isPresent()) {
       return customOpenApi3.get(
-          tag.hash(), () -> JsonWriter.write(OpenApi2Converter.toOpenApi3(remote.get())));
+          tag.hash(), _ -> JsonWriter.write(OpenApi2Converter.toOpenApi3(remote.get())));
     }
     if (documents.names().contains(name)) {
       return documents.openApi3(name);
     }
     return customOpenApi3.get(
         tag.hash(),
-        () ->
+        _ ->
             JsonWriter.write(
                 customDocuments()
                     .openApi3(current.customResources(name.substring("apis/".length())))));
@@ -176,11 +177,11 @@ public final class OpenApiHandler implements PathHandler {
   private byte[] openApi3InProtobuf(String name, EntityTag tag, OpenApiIndex current) {
     return protobufOpenApi3.get(
         tag.hash(),
-        () -> OpenApi3Protobuf.encode(JsonReader.readStored(openApi3(name, tag, current))));
+        _ -> OpenApi3Protobuf.encode(JsonReader.readStored(openApi3(name, tag, current))));
   }
 
   private CustomOpenApiDocuments customDocuments() {
-    return customDocuments.get(ONLY_KEY, () -> new CustomOpenApiDocuments(builtIn));
+    return customDocuments.get(ONLY_KEY, _ -> new CustomOpenApiDocuments(builtIn));
   }
 
   private Response answerOpenApi2(RawRequest request) {
@@ -206,7 +207,7 @@ public final class OpenApiHandler implements PathHandler {
       parts.add(
           customOpenApi2.get(
               key,
-              () -> {
+              _ -> {
                 CustomOpenApiDocuments.OpenApi2Part part =
                     customDocuments().openApi2(resource, known.definitionNames());
                 return encoding.encodePart(part.paths(), part.definitions());
@@ -217,7 +218,7 @@ public final class OpenApiHandler implements PathHandler {
       RemotePart remote =
           remoteOpenApi2.get(
               encoding.mediaType() + " " + current.openApi2Tag().hash(),
-              () -> mergeRemote(encoding, current));
+              _ -> mergeRemote(encoding, current));
       parts.add(remote.part());
       ObjectValue.Builder parameters =
           ObjectValue.builder()

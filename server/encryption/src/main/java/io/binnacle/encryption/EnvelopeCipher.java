@@ -69,7 +69,7 @@ final class EnvelopeCipher implements ValueCipher {
   private final EnvelopeMetrics keyMetrics;
   private final RandomGenerator random;
 
-  /// Not a [BoundedCache]: startup fills it, and a metric reports its size.
+  /// Not a [BoundedCache]: a metric reports its size.
   private final Map<EncryptedKey, Bytes> seeds = new ConcurrentHashMap<>();
 
   private final BoundedCache<EncryptedKey, SpiException> failures =

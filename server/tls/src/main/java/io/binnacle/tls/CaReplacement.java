@@ -1,8 +1,8 @@
 package io.binnacle.tls;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.x509.KeyDecoder;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,20 +14,28 @@ import java.util.List;
 /// @param name the name of their files, without `.crt` and `.key`
 record CaReplacement(String name, X509Certificate old, CertificateAndKey successor) {
 
-  static CaReplacement of(String name, ObjectValue json) throws GeneralSecurityException {
-    X509Certificate successor = Pem.parseCertificate(json.text("new").orElse(""));
-    return new CaReplacement(
-        name,
-        Pem.parseCertificate(json.text("old").orElse("")),
-        new CertificateAndKey(successor, KeyDecoder.privateKey(json.text("newKey").orElse(""))));
+  /// The certificates and the key as PEM.
+  record Stored(String old, @JsonProperty("new") String successor, String newKey) {
+    /// Omits the key, so that it is not logged.
+    @Override
+    public String toString() {
+      return "Stored[]";
+    }
   }
 
-  ObjectValue toJson() throws SpiException {
-    return ObjectValue.builder()
-        .put("old", KeyPairFiles.pem(old))
-        .put("new", KeyPairFiles.pem(successor.certificate()))
-        .put("newKey", Pem.privateKey(successor.pair()))
-        .build();
+  static CaReplacement of(String name, Stored stored) throws GeneralSecurityException {
+    X509Certificate successor = Pem.parseCertificate(stored.successor());
+    return new CaReplacement(
+        name,
+        Pem.parseCertificate(stored.old()),
+        new CertificateAndKey(successor, KeyDecoder.privateKey(stored.newKey())));
+  }
+
+  Stored toStored() throws SpiException {
+    return new Stored(
+        KeyPairFiles.pem(old),
+        KeyPairFiles.pem(successor.certificate()),
+        Pem.privateKey(successor.pair()));
   }
 
   /// Returns the CAs that are trusted in a phase, the one that signs first.

@@ -1,10 +1,9 @@
 package io.binnacle.tls;
 
-import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.binnacle.json.Json;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -24,6 +23,14 @@ public final class CaRotation {
   private final List<CaReplacement> replacements;
   private final X509Certificate crossCertificate;
 
+  /// The content of the file.
+  private record Stored(
+      String id,
+      String phase,
+      CaReplacement.Stored ca,
+      @JsonProperty(PeerTls.CA) Optional<CaReplacement.Stored> peerCa,
+      String crossCertificate) {}
+
   /// @param replacements that of `ca`, then that of `peer-ca` where there is one
   /// @param crossCertificate the new `ca`, signed by the old one
   CaRotation(
@@ -37,8 +44,7 @@ public final class CaRotation {
     this.crossCertificate = crossCertificate;
   }
 
-  /// Returns the file, which exists only during a rotation. It is read as a tree, so that startup
-  /// does not load Jackson.
+  /// Returns the file, which exists only during a rotation.
   ///
   /// @param directory `DATA/pki`
   public static Path file(Path directory) {
@@ -67,35 +73,30 @@ public final class CaRotation {
   }
 
   static CaRotation parse(String text) throws GeneralSecurityException, MalformedException {
-    ObjectValue json =
-        JsonReader.read(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectValue object
-            ? object
-            : ObjectValue.empty();
+    Stored stored = Json.read(text.getBytes(StandardCharsets.UTF_8), Stored.class);
     RotationPhase phase =
-        json.text("phase")
-            .flatMap(RotationPhase::parse)
+        RotationPhase.parse(stored.phase())
             .orElseThrow(() -> new GeneralSecurityException("it has no valid phase"));
     List<CaReplacement> replacements = new ArrayList<>();
-    for (String name : List.of(Pki.CA, PeerTls.CA)) {
-      if (name.equals(Pki.CA) || json.has(name)) {
-        replacements.add(CaReplacement.of(name, json.object(name).orElse(ObjectValue.empty())));
-      }
+    replacements.add(CaReplacement.of(Pki.CA, stored.ca()));
+    if (stored.peerCa().isPresent()) {
+      replacements.add(CaReplacement.of(PeerTls.CA, stored.peerCa().get()));
     }
     return new CaRotation(
-        json.text("id").orElse(""),
-        phase,
-        replacements,
-        Pem.parseCertificate(json.text("crossCertificate").orElse("")));
+        stored.id(), phase, replacements, Pem.parseCertificate(stored.crossCertificate()));
   }
 
   /// Returns the content of the file, which has the new keys.
   String text() throws SpiException {
-    ObjectValue.Builder json = ObjectValue.builder().put("id", id).put("phase", phase.text());
-    for (CaReplacement replacement : replacements) {
-      json.put(replacement.name(), replacement.toJson());
-    }
-    return JsonWriter.text(
-        json.put("crossCertificate", KeyPairFiles.pem(crossCertificate)).build());
+    Optional<CaReplacement.Stored> peerCa =
+        replacements.size() > 1 ? Optional.of(replacements.get(1).toStored()) : Optional.empty();
+    return Json.text(
+        new Stored(
+            id,
+            phase.text(),
+            replacements.getFirst().toStored(),
+            peerCa,
+            KeyPairFiles.pem(crossCertificate)));
   }
 
   /// Returns the CAs that a server trusts, the one that signs first. Outside a rotation that is the

@@ -1,6 +1,6 @@
 package io.binnacle.tls;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.spi.admission.Verdict;
@@ -21,11 +21,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -52,12 +50,10 @@ public final class ClientCertificates implements CertificateVerifier {
   private final Consumer<List<X509Certificate>> accepted;
 
   /// The verdicts by [#fingerprint]. Separate caches, so that many invalid certificates cannot
-  /// evict the valid ones. Loading Caffeine for them would delay a server's first response.
-  private final Map<Bytes, CachedVerdict> validCache =
-      Collections.synchronizedMap(new LruMap<>(MAX_VALID));
+  /// evict the valid ones.
+  private final BoundedCache<Bytes, CachedVerdict> validCache = new BoundedCache<>(MAX_VALID);
 
-  private final Map<Bytes, CachedVerdict> invalidCache =
-      Collections.synchronizedMap(new LruMap<>(MAX_INVALID));
+  private final BoundedCache<Bytes, CachedVerdict> invalidCache = new BoundedCache<>(MAX_INVALID);
 
   /// A result and the period for which it holds, in which no certificate of the chain becomes valid
   /// or expires. Does not keep the client's certificates, which can be large.
@@ -125,10 +121,7 @@ public final class ClientCertificates implements CertificateVerifier {
     } catch (CertificateEncodingException e) {
       return refused(presented.getFirst(), "it cannot be encoded");
     }
-    CachedVerdict cached = validCache.get(key);
-    if (cached == null) {
-      cached = invalidCache.get(key);
-    }
+    CachedVerdict cached = validCache.find(key).or(() -> invalidCache.find(key)).orElse(null);
     if (cached != null && cached.isCurrent(now, trusted)) {
       return cached.verdict(presented);
     }

@@ -5,13 +5,12 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.PemFile;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.x509.Certificates;
 import io.binnacle.x509.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -94,10 +93,8 @@ final class Pem {
     return Certificates.parse(text).getFirst();
   }
 
-  /// Reads a file as ISO 8859-1: text outside the PEM blocks, such as subject names, may be in any
-  /// encoding.
   private static String text(Path file) throws IOException {
-    return TextDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+    return TextFile.decodeLeniently(Files.readAllBytes(file));
   }
 
   private static SpiException unreadable(Path file, IOException cause) {

@@ -1,5 +1,6 @@
 package io.binnacle.tls;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.x509.CertificatePool;
 import io.binnacle.x509.ParsedCertificate;
@@ -7,7 +8,6 @@ import io.binnacle.x509.PemBlock;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -69,8 +69,7 @@ final class RuntimeTrustStore {
 
   private static List<ParsedCertificate> inFile(Path file) {
     try {
-      // ISO 8859-1 accepts any bytes, such as comments in another encoding.
-      return PemBlock.read(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+      return PemBlock.read(TextFile.decodeLeniently(Files.readAllBytes(file))).stream()
           .filter(PemBlock::isCertificate)
           .flatMap(block -> parse(block.content().unsafeArray()).stream())
           .toList();

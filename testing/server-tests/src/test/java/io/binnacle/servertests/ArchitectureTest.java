@@ -280,7 +280,7 @@ class ArchitectureTest {
               "org.jspecify..",
               "org.slf4j..",
               "com.sun.management..",
-              "io.micrometer..",
+              "javax.management..",
               "io.prometheus..",
               "io.binnacle.spi..",
               "io.binnacle.apimachinery..",

@@ -78,6 +78,7 @@ final class LibraryRules {
               "io.binnacle.embeddedserver.control..",
               "io.binnacle.etcd.consul..",
               "io.binnacle.server.localprocess..",
+              "io.binnacle.tls..",
               "io.binnacle.process.logging..")
           .and()
           .haveNameNotMatching(".*[.]httpserver[.]JsonResponse")
@@ -156,8 +157,7 @@ final class LibraryRules {
   static final ArchRule caffeineStaysInTheCaches =
       fence(
           "io.binnacle.apimachinery.cache..",
-          "by default it uses the common pool, and loading it would delay the start; see"
-              + " BoundedCache",
+          "by default it uses the common pool; see BoundedCache",
           "com.github.benmanes.caffeine..");
 
   @ArchTest

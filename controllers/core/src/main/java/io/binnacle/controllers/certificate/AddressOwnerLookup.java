@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificate;
 
+import io.binnacle.files.PemFile;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.hash.HashTables;
@@ -16,8 +17,6 @@ import io.binnacle.views.core.v1.Endpoints;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Service;
 import io.binnacle.views.networking.v1.ServiceCIDR;
-import io.binnacle.x509.PemBundle;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
@@ -158,15 +157,12 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
       return List.of();
     }
     try {
-      X509Certificate certificate =
-          PemBundle.parse(file.get().toString(), Files.readString(file.get()))
-              .certificates()
-              .getFirst();
+      X509Certificate certificate = PemFile.read(file.get()).certificates().getFirst();
       return Stream.ofNullable(certificate.getSubjectAlternativeNames())
           .flatMap(Collection::stream)
           .map(name -> String.valueOf(name.get(1)))
           .toList();
-    } catch (IOException | CertificateParsingException e) {
+    } catch (CertificateParsingException e) {
       throw SpiException.misconfigured("cannot read " + file.get() + ": " + e.getMessage());
     }
   }

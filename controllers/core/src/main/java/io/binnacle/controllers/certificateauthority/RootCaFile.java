@@ -1,5 +1,6 @@
 package io.binnacle.controllers.certificateauthority;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
@@ -19,7 +20,7 @@ record RootCaFile(Path path) {
 
   String read() throws SpiException {
     try {
-      return Files.readString(path);
+      return TextFile.decodeLeniently(Files.readAllBytes(path));
     } catch (IOException e) {
       throw SpiException.misconfigured("root-ca-file: cannot read " + path + ": " + e.getMessage());
     }

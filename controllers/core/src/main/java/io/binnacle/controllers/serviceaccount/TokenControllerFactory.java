@@ -1,5 +1,7 @@
 package io.binnacle.controllers.serviceaccount;
 
+import java.nio.charset.StandardCharsets;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
@@ -50,7 +52,7 @@ public final class TokenControllerFactory {
 
   private static byte[] read(Path file) throws SpiException {
     try {
-      return Files.readAllBytes(file);
+      return TextFile.decodeLeniently(Files.readAllBytes(file)).getBytes(StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw SpiException.misconfigured("root-ca-file: cannot read " + file + ": " + e.getMessage());
     }

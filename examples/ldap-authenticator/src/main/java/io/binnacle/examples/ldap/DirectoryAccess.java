@@ -1,5 +1,6 @@
 package io.binnacle.examples.ldap;
 
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,8 +21,9 @@ import javax.net.ssl.TrustManagerFactory;
 /// @param bindPassword that of the account that searches
 record DirectoryAccess(SSLSocketFactory tls, String bindPassword) {
 
-  static DirectoryAccess read(LdapConfig config) throws SpiException {
-    return new DirectoryAccess(trusting(config.caFile()), password(config.bindPasswordFile()));
+  static DirectoryAccess read(LdapConfig config, PluginContext context) throws SpiException {
+    return new DirectoryAccess(
+        trusting(config.caFile()), password(config.bindPasswordFile(), context));
   }
 
   private static SSLSocketFactory trusting(Optional<Path> caFile) throws SpiException {
@@ -47,21 +49,11 @@ record DirectoryAccess(SSLSocketFactory tls, String bindPassword) {
     }
   }
 
-  private static String password(Path file) throws SpiException {
-    try {
-      String password = Files.readString(file).lines().findFirst().orElse("");
-      if (password.isEmpty()) {
-        throw SpiException.misconfigured("bind-password-file " + file + " has no password");
-      }
-      return password;
-    } catch (IOException e) {
-      throw SpiException.misconfigured("bind-password-file " + file + " cannot be read: " + e);
+  private static String password(Path file, PluginContext context) throws SpiException {
+    String password = context.readText(file).lines().findFirst().orElse("");
+    if (password.isEmpty()) {
+      throw SpiException.misconfigured("bind-password-file " + file + " has no password");
     }
-  }
-
-  /// Omits the password, so that it does not reach a log.
-  @Override
-  public String toString() {
-    return "DirectoryAccess";
+    return password;
   }
 }

@@ -35,7 +35,7 @@ final class LdapAuthenticator implements Authenticator, Lifecycle, Checkable {
 
   @Override
   public void check() throws SpiException {
-    DirectoryAccess.read(config);
+    DirectoryAccess.read(config, context);
   }
 
   /// Connects to nothing: the server must be able to start while the directory is down.
@@ -44,7 +44,8 @@ final class LdapAuthenticator implements Authenticator, Lifecycle, Checkable {
     List<Path> files = new ArrayList<>(List.of(config.bindPasswordFile()));
     config.caFile().ifPresent(files::add);
     directory =
-        context.watchFiles(files, () -> new Directory(config, DirectoryAccess.read(config)));
+        context.watchFiles(
+            files, () -> new Directory(config, DirectoryAccess.read(config, context)));
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.binnacle.examples.ldap;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
@@ -14,6 +17,15 @@ record FakePluginContext(Ticker ticker) implements PluginContext {
   @Override
   public RandomGenerator random() {
     return new SecureRandom();
+  }
+
+  @Override
+  public String readText(Path file) throws SpiException {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured(file + ": cannot be read");
+    }
   }
 
   @Override

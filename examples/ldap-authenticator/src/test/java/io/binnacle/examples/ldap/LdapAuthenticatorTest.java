@@ -255,7 +255,7 @@ class LdapAuthenticatorTest {
   void theCheckNamesAFileThatCannotBeUsed(@TempDir Path other) throws Exception {
     Path empty = Files.createFile(other.resolve("empty"));
     passwordFile = other.resolve("missing");
-    assertFails("bind-password-file " + passwordFile + " cannot be read", create()::check);
+    assertFails(passwordFile + ": cannot be read", create()::check);
     passwordFile = empty;
     assertFails("has no password", create()::check);
     caFile = Optional.of(empty);

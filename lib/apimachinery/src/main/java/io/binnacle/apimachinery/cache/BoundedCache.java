@@ -9,32 +9,42 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/// A cache with a maximum number of entries, which may also expire. When it is full, it prefers
-/// frequently used entries to new ones. Thread-safe, and uses no thread of its own.
-///
-/// Loading Caffeine takes about 70 ms of CPU time, so that is deferred until the first entry.
+/// A Caffeine cache that uses no thread of its own. When it is full, it prefers frequently used
+/// entries to new ones. Thread-safe.
 public final class BoundedCache<K, V> {
-  private final Supplier<Cache<K, V>> factory;
-  private volatile @Nullable Cache<K, V> entries;
+  private final Cache<K, V> entries;
+
+  private BoundedCache(Cache<K, V> entries) {
+    this.entries = entries;
+  }
 
   public BoundedCache(int maxSize) {
-    this.factory = () -> builder(maxSize).build();
+    this(builder().maximumSize(maxSize).build());
   }
 
   /// @param ttl how long a value is valid after it was put
   public BoundedCache(int maxSize, InstantSource clock, Function<V, Duration> ttl) {
-    this.factory =
-        () ->
-            builder(maxSize)
-                .ticker(() -> nanos(clock.instant()))
-                .expireAfter(Expiry.<K, V>writing((_, value) -> ttl.apply(value)))
-                .build();
+    this(
+        builder()
+            .maximumSize(maxSize)
+            .ticker(() -> nanos(clock.instant()))
+            .expireAfter(Expiry.<K, V>writing((_, value) -> ttl.apply(value)))
+            .build());
   }
 
-  private static Caffeine<Object, Object> builder(int maxSize) {
-    return Caffeine.newBuilder().executor(Runnable::run).maximumSize(maxSize);
+  /// Returns a cache that keeps a value only while a caller refers to it. Its key must not do so.
+  public static <K, V> BoundedCache<K, V> whileReferenced() {
+    return new BoundedCache<>(builder().weakValues().build());
+  }
+
+  /// Returns a cache whose values expire when they have not been used for some time.
+  public static <K, V> BoundedCache<K, V> whileUsed(Duration idleTime) {
+    return new BoundedCache<>(builder().expireAfterAccess(idleTime).build());
+  }
+
+  private static Caffeine<Object, Object> builder() {
+    return Caffeine.newBuilder().executor(Runnable::run);
   }
 
   /// May overflow, since only differences count.
@@ -43,27 +53,37 @@ public final class BoundedCache<K, V> {
   }
 
   public Optional<V> find(K key) {
-    Cache<K, V> current = entries;
-    return current == null ? Optional.empty() : Optional.ofNullable(current.getIfPresent(key));
+    return Optional.ofNullable(entries.getIfPresent(key));
   }
 
-  /// Returns the value of a key, and creates it if there is none.
+  /// Returns the value of a key, and creates it once if there is none.
   ///
-  /// @param creator must be quick, because it blocks other keys; otherwise use [#find] and [#put]
+  /// @param creator can block other keys, and must not use this cache
   public V get(K key, Function<K, V> creator) {
-    return entries().get(key, creator);
+    return entries.get(key, creator);
+  }
+
+  /// As [#get], but threads that need a value at the same time may each create it, so that none
+  /// waits for another.
+  public V getWithoutWaiting(K key, Supplier<V> creator) {
+    V value = entries.getIfPresent(key);
+    if (value == null) {
+      value = creator.get();
+      put(key, value);
+    }
+    return value;
   }
 
   public void put(K key, V value) {
-    entries().put(key, value);
+    entries.put(key, value);
   }
 
-  private synchronized Cache<K, V> entries() {
-    Cache<K, V> current = entries;
-    if (current == null) {
-      current = factory.get();
-      entries = current;
-    }
-    return current;
+  public void remove(K key) {
+    entries.invalidate(key);
+  }
+
+  /// Frees the expired values, which otherwise stay until the cache is used.
+  public void dropExpired() {
+    entries.cleanUp();
   }
 }

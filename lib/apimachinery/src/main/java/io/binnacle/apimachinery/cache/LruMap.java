@@ -5,8 +5,8 @@ import java.util.Map;
 
 /// A map that evicts its least recently used entry when it exceeds a maximum size.
 ///
-/// Prefer [BoundedCache]. This map is for code that relies on the newest entries being kept, and
-/// for code that runs before a server's first response, which loading Caffeine would delay.
+/// Prefer [BoundedCache]. This map is for code that relies on the newest entries being kept, which
+/// Caffeine does not promise.
 ///
 /// Not thread-safe, even for readers: `get` changes the order of the entries.
 public final class LruMap<K, V> extends LinkedHashMap<K, V> {

@@ -1,6 +1,6 @@
 package io.binnacle.apimachinery.codec;
 
-import java.nio.charset.StandardCharsets;
+import io.binnacle.apimachinery.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,10 +18,7 @@ final class CopyPasteArtifacts {
   ///
   /// @param errorLine the line in the parser's message, which shows none for the first line
   static Optional<String> findLeftover(byte[] yaml, int errorLine) {
-    boolean isUtf16 = yaml.length > 0 && (yaml[0] == (byte) 0xff || yaml[0] == (byte) 0xfe);
-    String text =
-        new String(yaml, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-            .replace("\uFEFF", "");
+    String text = Yaml.characters(yaml);
     List<String> lines = text.lines().toList();
     // In other lines, a tab can be valid: in a block scalar, or between brackets.
     int failed = Math.max(errorLine, 1);

@@ -17,6 +17,11 @@ public final class Yaml {
     return new DocumentParser(DecodedText.of(text), maxDepth).document();
   }
 
+  /// Returns the characters that the parser reads.
+  public static String characters(byte[] text) {
+    return DecodedText.of(text).characters();
+  }
+
   /// Parses a text that must have at most one document.
   public static Optional<YamlDocument> onlyDocument(byte[] text, int maxDepth)
       throws YamlSyntaxException {

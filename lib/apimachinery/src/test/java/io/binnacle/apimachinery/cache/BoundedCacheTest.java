@@ -1,5 +1,7 @@
 package io.binnacle.apimachinery.cache;
 
+import java.lang.ref.WeakReference;
+import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -45,5 +47,27 @@ class BoundedCacheTest {
     assertThat(IntStream.range(0, 100).filter(key -> cache.find(key).isPresent()))
         .hasSize(10)
         .contains(99);
+  }
+
+  @Test
+  void callersWithEqualKeysGetOneValue() {
+    BoundedCache<String, Object> values = BoundedCache.whileReferenced();
+    Object first = values.getWithoutWaiting("a", Object::new);
+
+    assertThat(values.getWithoutWaiting("a", Object::new)).isSameAs(first);
+    assertThat(values.getWithoutWaiting("b", Object::new)).isNotSameAs(first);
+  }
+
+  @Test
+  void aValueIsReleasedWithItsLastUser() throws Exception {
+    BoundedCache<String, Object> values = BoundedCache.whileReferenced();
+    WeakReference<Object> value = new WeakReference<>(values.getWithoutWaiting("a", Object::new));
+
+    Polling.eventually(
+        () -> {
+          System.gc();
+          return value.get() == null;
+        });
+    assertThat(values.getWithoutWaiting("a", () -> "again")).isEqualTo("again");
   }
 }

@@ -2,7 +2,7 @@ package io.binnacle.files.kubeconfig;
 
 import java.io.IOException;
 import io.binnacle.spi.value.Value;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.TextValue;
 import java.util.Base64;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.function.BiFunction;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
-import java.nio.charset.StandardCharsets;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.files.FileErrors;
 import java.nio.file.Files;
@@ -58,7 +57,7 @@ public record KubeconfigEntry(Path file, String description, ObjectValue content
       return inline;
     }
     try {
-      return Optional.of(pem(Files.readAllBytes(path.get())));
+      return Optional.of(TextFile.decodeLeniently(Files.readAllBytes(path.get())));
     } catch (IOException e) {
       throw error(field + ": " + path.get() + " cannot be read: " + FileErrors.reason(e));
     }
@@ -68,15 +67,10 @@ public record KubeconfigEntry(Path file, String description, ObjectValue content
   public Optional<String> inlineData(String field) throws SpiException {
     Optional<String> encoded = text(field + "-data");
     try {
-      return encoded.map(Base64.getMimeDecoder()::decode).map(KubeconfigEntry::pem);
+      return encoded.map(Base64.getMimeDecoder()::decode).map(TextFile::decodeLeniently);
     } catch (IllegalArgumentException e) {
       throw error(field + "-data is not base64");
     }
-  }
-
-  /// Comments between the blocks may be in any encoding.
-  private static String pem(byte[] content) {
-    return TextDecoder.decode(content, StandardCharsets.ISO_8859_1);
   }
 
   /// Returns a user's client certificate.

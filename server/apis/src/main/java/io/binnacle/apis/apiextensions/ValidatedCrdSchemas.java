@@ -1,20 +1,17 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apimachinery.cache.LruMap;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Collections;
-import java.util.Set;
 
 /// Remembers the schemas of new CRDs that had no errors. Checking a schema compiles all its CEL
 /// rules, and a test suite installs the same CRDs in each of its control planes. Thread-safe.
 final class ValidatedCrdSchemas {
   private static final int MAX_SCHEMAS = 1_000;
 
-  private static final Set<Key> KEYS =
-      Collections.synchronizedSet(Collections.newSetFromMap(new LruMap<>(MAX_SCHEMAS)));
+  private static final BoundedCache<Key, Boolean> KEYS = new BoundedCache<>(MAX_SCHEMAS);
 
   /// Everything that the errors in a schema of a new CRD depend on.
   record Key(
@@ -34,10 +31,10 @@ final class ValidatedCrdSchemas {
   private ValidatedCrdSchemas() {}
 
   static boolean contains(Key key) {
-    return KEYS.contains(key);
+    return KEYS.find(key).isPresent();
   }
 
   static void add(Key key) {
-    KEYS.add(key);
+    KEYS.put(key, true);
   }
 }

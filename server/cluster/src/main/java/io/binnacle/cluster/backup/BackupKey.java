@@ -2,7 +2,7 @@ package io.binnacle.cluster.backup;
 
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.files.FileErrors;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,7 +106,7 @@ public final class BackupKey {
 
   /// Returns the text of a key file without byte order mark, white space and quotes.
   private static String text(byte[] content) {
-    return TextDecoder.decode(content, StandardCharsets.ISO_8859_1)
+    return TextFile.decodeLeniently(content)
         .replaceAll("\\s", "")
         .replaceAll("^([\"'])(.*)\\1$", "$2");
   }

@@ -6,7 +6,7 @@ import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.files.FileErrors;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class ClusterSecret {
       throw SpiException.misconfigured(source + "cannot be read: " + FileErrors.reason(e));
     }
     List<String> secrets =
-        TextDecoder.decode(content, StandardCharsets.UTF_8)
+        TextFile.decodeLeniently(content)
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))

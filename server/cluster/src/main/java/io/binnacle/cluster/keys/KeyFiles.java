@@ -8,7 +8,7 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tls.CaHash;
@@ -16,7 +16,6 @@ import io.binnacle.tls.CaRotation;
 import io.binnacle.tls.CertificateAndKey;
 import io.binnacle.x509.PemBundle;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -216,7 +215,7 @@ public record KeyFiles(Path directory, Map<String, Bytes> contents) {
   }
 
   private String text(String name) {
-    return TextDecoder.decode(content(name).unsafeArray(), StandardCharsets.ISO_8859_1);
+    return TextFile.decodeLeniently(content(name).unsafeArray());
   }
 
   private Bytes content(String name) {

@@ -1,9 +1,9 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ record GoModFile(Path path, List<List<String>> directives) {
 
   private static final String MODULE = "k8s.io/api";
   private static final String ARROW = "=>";
-  private static final Pattern WORD = Pattern.compile("[()]|[^\\s()\"`\\uFEFF]+");
+  private static final Pattern WORD = Pattern.compile("[()]|[^\\s()\"`]+");
 
   /// The module of Kubernetes 1.37 is v0.37. Some forks keep Kubernetes' own number.
   private static final Pattern VERSION = Pattern.compile("v[01]\\.([1-9]\\d{0,3})(\\..*)?");
@@ -40,8 +40,7 @@ record GoModFile(Path path, List<List<String>> directives) {
 
   private static GoModFile read(Path file) throws SpiException {
     try {
-      return new GoModFile(
-          file, directives(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+      return new GoModFile(file, directives(TextFile.decodeLeniently(Files.readAllBytes(file))));
     } catch (IOException e) {
       throw SpiException.misconfigured(file + " cannot be read: " + FileErrors.reason(e));
     }

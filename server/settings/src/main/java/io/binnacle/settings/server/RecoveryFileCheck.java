@@ -7,7 +7,7 @@ import io.binnacle.cluster.keys.KeyFiles;
 import io.binnacle.cluster.keys.KeyProblem;
 import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.encryption.EncryptionConfiguration;
-import io.binnacle.files.TextDecoder;
+import io.binnacle.files.TextFile;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.settings.Setting;
@@ -16,7 +16,6 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.CertificateAndKey;
 import io.binnacle.x509.PemBundle;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,8 +159,7 @@ public final class RecoveryFileCheck {
   }
 
   private PemBundle pem(String name) throws SpiException {
-    return PemBundle.parse(
-        path(name), TextDecoder.decode(content(name), StandardCharsets.ISO_8859_1));
+    return PemBundle.parse(path(name), TextFile.decodeLeniently(content(name)));
   }
 
   private byte[] content(String name) {

@@ -233,7 +233,7 @@ class MonitoringTest {
   void theReferenceListsEveryScrapedMetric() {
     assertThat(MetricsPage.names())
         .as("the names in metric-help.txt and registered-metrics.txt")
-        .containsAll(FAMILIES.keySet().stream().map(n -> n.replaceFirst("_max$", "")).toList());
+        .containsAll(FAMILIES.keySet());
   }
 
   @Test

@@ -5,7 +5,8 @@ import io.binnacle.settings.flags.SettingFlags;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lays out a command's help for a terminal.
+/// Lays out a command's help for a terminal. picocli's tables would break lines within file names
+/// such as `admin.kubeconfig`.
 final class HelpScreen {
   private static final int WIDTH = 100;
 

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// What a cluster was created with, so that each startup is the same in any shell and directory.
-/// Its file is a tree, so that starting a cluster does not wait for Jackson to load.
+/// Its file is a tree: loading Jackson would slow `cluster list` from the plain jar by half.
 ///
 /// @param settings the values of flags and environment variables, and the ports
 /// @param workingDirectory the server's, against which it resolves relative paths

@@ -99,8 +99,7 @@ class ConfigCommandsTest {
   static List<RefusedStart> refusedStarts() {
     String unresolved = "nosuchhost.invalid";
     return List.of(
-        new RefusedStart(
-            "none.csv: the token file cannot be read", "--token-auth-file", "none.csv"),
+        new RefusedStart("none.csv: cannot be read", "--token-auth-file", "none.csv"),
         new RefusedStart("none.crt: ", "--kubelet-certificate-authority", "none.crt"),
         new RefusedStart("text: the certificate auth", "--kubelet-certificate-authority", "text"),
         new RefusedStart(
