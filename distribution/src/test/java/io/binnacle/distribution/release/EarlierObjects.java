@@ -1,5 +1,6 @@
 package io.binnacle.distribution.release;
 
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,6 +25,11 @@ record EarlierObjects(Path folder) {
       "/apis/apps/v1/namespaces/orders/controllerrevisions/unsorted";
 
   void assertServed(ApiClient admin, int atLeast) throws Exception {
+    assertServed(admin, atLeast, Set.of());
+  }
+
+  /// @param completed the paths of the objects to which this release adds fields at its first start
+  void assertServed(ApiClient admin, int atLeast, Set<String> completed) throws Exception {
     List<ObjectValue> objects = items("expected.json", "items");
     assertThat(objects).hasSizeGreaterThanOrEqualTo(atLeast);
     for (ObjectValue expected : objects) {
@@ -33,6 +39,10 @@ record EarlierObjects(Path folder) {
       if (path.equals(RAW_REVISION)) {
         assertThat(response.text()).contains("\"data\":{\"z\":1.0,\"a\":\"\\\\u0041\"}");
         assertThat(response.object().without("data")).isEqualTo(expected.without("data"));
+      } else if (completed.contains(path)) {
+        assertThat(response.object().at("spec")).as(path).isEqualTo(expected.at("spec"));
+        assertThat(response.object().at("data", "client-ca-file"))
+            .isEqualTo(expected.at("data", "client-ca-file"));
       } else if (!path.equals(OWN_ENDPOINTS)) {
         assertThat(response.object()).as(path).isEqualTo(expected);
       }
