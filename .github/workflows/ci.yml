@@ -82,8 +82,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade test builds the last release from the history.
-          fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/run-as-root
         with:

@@ -37,7 +37,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade tests build earlier releases from the history.
+          # UpgradeIT builds the last release from the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/run-as-root

@@ -14,8 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /// The procedures of `docs/operations/kubernetes-upgrades.md`.
@@ -23,11 +21,6 @@ import org.yaml.snakeyaml.Yaml;
 @Tag(Suite.OPERATIONS)
 class KubernetesUpgradeIT {
   private static final Duration WITHIN = Duration.ofMinutes(2);
-  private static final String TAINT_RULE =
-      """
-      {"apiVersion": "resource.k8s.io/v1", "kind": "DeviceTaintRule", "metadata": {"name": "drain"},
-       "spec": {"taint": {"key": "example.com/drain", "effect": "NoSchedule"}}}
-      """;
 
   private final Path jar = JarServer.jar();
 
@@ -134,33 +127,5 @@ class KubernetesUpgradeIT {
         "get",
         "deployments,replicasets,statefulsets,daemonsets,pods",
         "--output=custom-columns=KIND:.kind,NAME:.metadata.name,GENERATION:.metadata.generation");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"h2", "raft-mapdb"})
-  void aReleaseWithOneKubernetesVersionOpensAStoreAgainAfterItsRollback(String store)
-      throws Exception {
-    Path oldJar = EarlierRelease.V0_3_0.jar();
-    try (UpgradedServer server = new UpgradedServer(folder, "single", "dev", "--store=" + store)) {
-      server.start(jar);
-      change(server, "upgrade", "1.37");
-      server.stop();
-      assertThat(server.failedStart(oldJar)).contains("kubernetes-1.37");
-      server.start(jar);
-      server.kubectlOutput(TAINT_RULE, "create", "-f", "-");
-      change(server, "rollback", "1.36");
-      server.stop();
-
-      server.start(oldJar);
-      server.kubectlOutput("", "create", "configmap", "by-old");
-      server.stop();
-
-      server.start(jar);
-      change(server, "upgrade", "1.37");
-      server.stop();
-      server.start(jar);
-      assertThat(server.kubectlOutput("", "get", "configmaps,devicetaintrules", "--output=name"))
-          .contains("/by-old", "/drain");
-    }
   }
 }

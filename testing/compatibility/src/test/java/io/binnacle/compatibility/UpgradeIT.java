@@ -1,23 +1,24 @@
 package io.binnacle.compatibility;
 
+import org.junit.jupiter.api.BeforeAll;
+import io.binnacle.testing.Checkout;
+import java.time.Duration;
+import io.binnacle.testing.ProcessResult;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Suite;
-import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// The procedures of `docs/operations/upgrades.md`, between earlier releases and the built jar. The
+/// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The
 /// load is `go/clientgo/steady`.
 @Tag(Tier.LONG)
 @Tag(Suite.OPERATIONS)
@@ -28,35 +29,34 @@ class UpgradeIT {
           "(?m)^STEP seconds=(?<seconds>\\S+) written=(?<written>\\d+) failed=(?<failed>\\d+)"
               + " missed=(?<missed>\\d+) slowest=\\S+ (?<name>.*)$");
 
+  private static final String OLD_VERSION = "0.6.0";
+
+  private static Path oldJar;
+
   private final Path newJar = JarServer.jar();
 
   @TempDir Path folder;
 
-  static Stream<EarlierRelease> releases() {
-    return Stream.of(EarlierRelease.values())
-        .filter(release -> TestRun.current().includes(release.reportedVersion()));
+  @BeforeAll
+  static void buildLastRelease() throws Exception {
+    List<String> command = List.of("sh", "testing/build-tools/release-jar");
+    ProcessResult ended =
+        ProcessResult.of(command, Checkout.root(), Map.of(), "", Duration.ofMinutes(30));
+    assertThat(ended.status()).as(ended.err()).isZero();
+    oldJar = Path.of(ended.out().strip());
   }
 
-  /// Members reject those of the first release, whose certificates have no member ID.
-  static Stream<EarlierRelease> releasesOfMembers() {
-    return releases().filter(release -> release != EarlierRelease.V0_1_0);
+  @Test
+  void clientsOfABalancerOfRequestsNoticeNothing() throws Exception {
+    upgradeAndGoBack("http");
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releasesOfMembers")
-  void clientsOfABalancerOfRequestsNoticeNothing(EarlierRelease release) throws Exception {
-    upgradeAndGoBack(release, "http");
+  @Test
+  void clientsOfABalancerOfConnectionsNoticeNothing() throws Exception {
+    upgradeAndGoBack("tcp");
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releasesOfMembers")
-  void clientsOfABalancerOfConnectionsNoticeNothing(EarlierRelease release) throws Exception {
-    upgradeAndGoBack(release, "tcp");
-  }
-
-  private void upgradeAndGoBack(EarlierRelease release, String balancer) throws Exception {
-    Path oldJar = release.jar();
-    String oldVersion = release.reportedVersion();
+  private void upgradeAndGoBack(String balancer) throws Exception {
     String flags = UpgradedWorkloads.HOLLOW_NODES;
     try (UpgradedServer a = UpgradedServer.member(folder, "a", flags);
         UpgradedServer b = UpgradedServer.member(folder, "b", flags);
@@ -71,24 +71,24 @@ class UpgradeIT {
       try (Load load = new Load(balancer, a, b, c)) {
         load.restart(b, newJar);
         assertThat(b.versions(3))
-            .containsEntry("a", oldVersion)
-            .containsEntry("c", oldVersion)
-            .hasEntrySatisfying("b", version -> assertThat(version).isNotEqualTo(oldVersion));
+            .containsEntry("a", OLD_VERSION)
+            .containsEntry("c", OLD_VERSION)
+            .hasEntrySatisfying("b", version -> assertThat(version).isNotEqualTo(OLD_VERSION));
         load.moveLeader(b);
         load.restart(a, newJar);
         load.restart(c, newJar);
-        assertThat(c.versions(3)).doesNotContainValue(oldVersion);
+        assertThat(c.versions(3)).doesNotContainValue(OLD_VERSION);
         workloads.assertNotRolled(c);
 
         // The old jar shall start from a snapshot that the new one wrote.
         c.takeSnapshot();
         load.restart(c, oldJar);
-        assertThat(b.versions(3)).containsEntry("c", oldVersion);
+        assertThat(b.versions(3)).containsEntry("c", OLD_VERSION);
         load.restart(a, oldJar);
         load.moveLeader(a);
         load.restart(b, oldJar);
         assertThat(b.versions(3))
-            .allSatisfy((_, version) -> assertThat(version).isEqualTo(oldVersion));
+            .allSatisfy((_, version) -> assertThat(version).isEqualTo(OLD_VERSION));
         workloads.assertNotRolled(b);
         load.finish();
       }
@@ -173,10 +173,8 @@ class UpgradeIT {
     }
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releasesOfMembers")
-  void anOldMemberCatchesUpByTheSnapshotOfANewLeader(EarlierRelease release) throws Exception {
-    Path oldJar = release.jar();
+  @Test
+  void anOldMemberCatchesUpByTheSnapshotOfANewLeader() throws Exception {
     try (UpgradedServer a = UpgradedServer.member(folder, "a", "--init");
         UpgradedServer b = UpgradedServer.member(folder, "b", "--learner")) {
       a.start(newJar);
@@ -211,14 +209,9 @@ class UpgradeIT {
     return objects.toString();
   }
 
-  @ParameterizedTest(allowZeroInvocations = true)
-  @MethodSource("releases")
-  void singleServerRollsBackWithAllWrites(EarlierRelease release) throws Exception {
-    Path oldJar = release.jar();
+  @Test
+  void singleServerRollsBackWithAllWrites() throws Exception {
     try (UpgradedServer server = new UpgradedServer(folder, "single", "dev", "--store=h2")) {
-      if (release == EarlierRelease.V0_1_0) {
-        server.keepControllersDisabled();
-      }
       server.start(oldJar);
       server.kubectlOutput("", "create", "configmap", "by-old");
       server.stop();

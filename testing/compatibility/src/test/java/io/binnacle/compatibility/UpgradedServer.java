@@ -27,7 +27,6 @@ final class UpgradedServer implements AutoCloseable {
   private final Path home;
   private final int port;
   private final List<String> commandLine = new ArrayList<>();
-  private final List<String> flagsOfThisRelease = new ArrayList<>();
   private Optional<Background> server = Optional.empty();
   private Optional<Path> jar = Optional.empty();
 
@@ -52,11 +51,6 @@ final class UpgradedServer implements AutoCloseable {
   /// Adds flags for all later starts.
   void addFlags(String... flags) {
     commandLine.addAll(List.of(flags));
-  }
-
-  /// Takes the upgrade step for a cluster of release 0.1.0, which lacks these flags.
-  void keepControllersDisabled() {
-    flagsOfThisRelease.addAll(List.of("--controllers=-*", "--scheduler=false", "--nodes=0"));
   }
 
   void joinBy(UpgradedServer member) throws Exception {
@@ -86,19 +80,9 @@ final class UpgradedServer implements AutoCloseable {
     launch(newJar, moreFlags).awaitOutput("binnacle is ready at");
   }
 
-  /// Returns what a start prints that must fail.
-  String failedStart(Path newJar, String... moreFlags) throws Exception {
-    Background refused = launch(newJar, moreFlags);
-    assertThat(refused.awaitEnd()).as(refused.printed()).isNotZero();
-    return refused.printed();
-  }
-
   private Background launch(Path newJar, String... moreFlags) throws IOException {
     List<String> command = java(newJar);
     command.addAll(commandLine);
-    if (newJar.equals(JarServer.jar())) {
-      command.addAll(flagsOfThisRelease);
-    }
     command.addAll(List.of(moreFlags));
     Background started = Background.start(command, home, ENVIRONMENT);
     jar = Optional.of(newJar);
@@ -106,15 +90,11 @@ final class UpgradedServer implements AutoCloseable {
     return started;
   }
 
-  /// Stops the server by SIGTERM. Under load the first release may give up after ten seconds, with
-  /// another exit status than 0.
+  /// Stops the server by SIGTERM.
   void stop() throws Exception {
     Background running = server.orElseThrow();
     running.process().destroy();
-    int status = running.awaitEnd();
-    if (jar().equals(JarServer.jar())) {
-      assertThat(status).as(running.printed()).isZero();
-    }
+    assertThat(running.awaitEnd()).as(running.printed()).isZero();
   }
 
   /// Stops the server by SIGKILL.
