@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The folder for envtest, whose programs are started and polled as envtest does it.
 @Tag(Tier.FULL)
@@ -121,23 +120,6 @@ class EnvtestAssetsIT {
     etcd.destroyForcibly();
     assertThat(third.waitFor(SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(third.exitValue()).isEqualTo(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"etcd", "kube-apiserver"})
-  void theMainClassesInScriptsOfEarlierReleasesStillWork(String program) throws Exception {
-    Path script = directory.resolve("earlier-" + program);
-    String current = Files.readString(Path.of(path(program)));
-    assertThat(current).contains("io.binnacle.cli.envtest.");
-    Files.writeString(
-        script, current.replace("io.binnacle.cli.envtest.", "io.binnacle.distribution.envtest."));
-
-    Process process =
-        new ProcessBuilder("sh", script.toString(), "--no-such-flag")
-            .redirectErrorStream(true)
-            .start();
-
-    assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("no-such-flag");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.binnacle.server;
 import io.binnacle.apis.token.ExternalSigner;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.release.Feature;
 import io.binnacle.cluster.rotation.RotationParticipant;
 import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.controllermanager.ControllerManager;
@@ -167,7 +166,7 @@ final class Startup {
                   StoreMaintenance.backupBudget(options, backups, runtime.clock()).giveWay());
       extensions.startStore(store.backend());
       frontend = listening.await();
-      checkStore(store, progress);
+      checkStore(store);
       // A store with keys of etcd's clients and no objects counts as that of a store-only server,
       // so the first objects come first. Later starts serve these clients even without a quorum.
       if (options.isStoreOnly()
@@ -280,18 +279,13 @@ final class Startup {
         Optional.of(components));
   }
 
-  /// Stops a server whose keys, release or settings do not fit the started store.
-  private void checkStore(StorageComponents store, StartProgress progress)
-      throws SpiException, InterruptedException {
+  /// Stops a server whose keys or release do not fit the started store.
+  private void checkStore(StorageComponents store) throws SpiException, InterruptedException {
     StorageBackend backend = store.backend();
     Path data = options.dataDirectory();
     SharedStoreCa.enforce(backend, data, store.existed(), runtime.background());
     if (!options.isStoreOnly()) {
-      FeatureCheck features = new FeatureCheck(backend, progress::enter);
-      features.requireKnown();
-      if (options.etcd().isPresent()) {
-        features.turnOn(Feature.ETCD_ENDPOINT, "--etcd-port");
-      }
+      FeatureCheck.requireKnown(backend);
     } else if (!StoreOnlyData.isMarked(data)) {
       StoreOnlyData.requireNoObjects(backend.store(), data);
       StoreOnlyData.mark(data);

@@ -3,9 +3,6 @@ package io.binnacle.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.cluster.release.ClusterFeatures;
-import io.binnacle.cluster.release.Feature;
-import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.server.pki.SharedStoreCa;
 import io.binnacle.spi.storage.Commit;
@@ -66,20 +63,6 @@ class StoredServerKeysTest {
       Files.copy(authority, Files.createDirectory(data.resolve("pki")).resolve("ca.crt"));
       SharedStoreCa.enforce(member, data, /* hasUsedStore= */ false, background);
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "ENCRYPTION, encryption",
-    "ETCD_ENDPOINT, etcd-endpoint",
-    "CUSTOM_RESOURCES, custom-resources"
-  })
-  void aFeatureInUseHasTheVersionThatBeganToUseIt(Feature feature, String id) throws Exception {
-    ClusterFeatures features = new ClusterFeatures(store.member("a"));
-    write("/binnacle/features/" + id, "an earlier version");
-    assertThat(features.isInUse(feature)).isTrue();
-    features.recordUse(feature);
-    assertThat(read("/binnacle/features/" + id)).isEqualTo(ThisRelease.version());
   }
 
   @Test

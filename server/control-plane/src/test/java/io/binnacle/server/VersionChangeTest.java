@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterVersion;
-import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
-import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -21,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,22 +159,6 @@ class VersionChangeTest {
       member.noSpaceFor = Optional.empty();
       eventually(() -> store.state.read(key, ReadOptions.latest()).entry().isPresent());
     }
-  }
-
-  @Test
-  void theEntryOfAMemberThatHasReturnedToAnEarlierReleaseIsIgnored() throws Exception {
-    // The only member of this view is "old".
-    StoreMember view = store.member("old");
-    var _ = new ServerVersions(view, "old", KubernetesRelease.of("1.37")).register();
-    ServerVersions versions = new ServerVersions(view, "a", KubernetesRelease.of("1.36"));
-    store.releases = Map.of("old", Optional.of(new Release("0.4.0", Set.of("kubernetes-1.37"))));
-    assertThat(versions.areSettled()).isFalse();
-    store.releases = Map.of("old", Optional.empty());
-    assertThat(versions.areSettled()).isFalse();
-
-    store.releases = Map.of("old", Optional.of(new Release("0.3.0", Set.of())));
-    assertThat(versions.areSettled()).isTrue();
-    assertThat(versions.all().getLast().version()).isEmpty();
   }
 
   /// Every later release reads the entries of the servers.

@@ -189,8 +189,7 @@ public final class PeerTls implements PeerNetwork {
   public Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
     Optional<String> id = PeerCertificateCheck.memberId(peerCertificate(session));
     if (id.isEmpty()) {
-      throw new SSLPeerUnverifiedException(
-          "its certificate has no member ID; if that server runs release 0.1.0, upgrade it");
+      throw new SSLPeerUnverifiedException("its certificate has no member ID");
     }
     return id;
   }

@@ -61,10 +61,6 @@ final class ManifestDocuments {
     List<Document> documents = new ArrayList<>();
     for (Manifest manifest : manifests) {
       ManifestText text = new ManifestText(manifest.source(), manifest.text());
-      // The kits of Binnacle 0.4.0 send it along with the other files of its directory.
-      if (text.isKustomizationFile()) {
-        continue;
-      }
       try {
         for (ManifestObject object : text.parse(ManifestDocuments::logWarning)) {
           documents.add(new Document(manifest.source(), object.forApply()));

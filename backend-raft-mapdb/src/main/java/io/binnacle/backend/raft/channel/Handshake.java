@@ -22,9 +22,8 @@ import javax.net.ssl.SSLSocket;
 
 /// Opens and accepts connections: mutual TLS, then a header and the answer to it. Thread-safe.
 ///
-/// If both ends negotiate [#PROTOCOL], the header is followed by a [Purpose] and an [Introduction],
-/// and an acceptance by the other end's introduction and the addresses of members. Releases up to
-/// 0.2.0 do not negotiate, and exchange only the header and the answer.
+/// The header is followed by a [Purpose] and an [Introduction], and an acceptance by the other
+/// end's introduction and the addresses of members.
 public final class Handshake {
   private static final int TIMEOUT_MILLIS = 3000;
 
@@ -32,7 +31,7 @@ public final class Handshake {
   /// for a busy member whose objection must not be missed.
   private static final int DECISION_MILLIS = 15_000;
 
-  /// The name of the protocol with introductions, for ALPN.
+  /// The name of the protocol, for ALPN.
   private static final String PROTOCOL = "binnacle-peer/2";
 
   /// The answer to a header, unless it is the code of a [Refusal.Kind].
@@ -135,20 +134,14 @@ public final class Handshake {
       }
       DataOutputStream out = output(socket);
       new ConnectionHeader(cluster, self.member(), member, type).write(out);
-      if (hasIntroductions(socket)) {
-        out.writeByte(purpose.code);
-        self.introduction().write(out);
-        socket.setSoTimeout(purpose == Purpose.PROBE ? TIMEOUT_MILLIS : DECISION_MILLIS);
-      }
+      out.writeByte(purpose.code);
+      self.introduction().write(out);
+      socket.setSoTimeout(purpose == Purpose.PROBE ? TIMEOUT_MILLIS : DECISION_MILLIS);
       out.flush();
       DataInputStream in = new DataInputStream(socket.getInputStream());
       byte answer = in.readByte();
       if (answer != ACCEPTED) {
         throw new RefusedByMemberException(new Refusal(Refusal.Kind.of(answer), in.readUTF()));
-      }
-      if (!hasIntroductions(socket)) {
-        Introduction peer = Introduction.ofEarlierRelease(certificateId.orElse(member));
-        return new OpenSocket(socket, plainSocket, type, peer, List.of());
       }
       Introduction peer = Introduction.read(in);
       checkIdentity(peer.member(), certificateId);
@@ -172,8 +165,7 @@ public final class Handshake {
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setApplicationProtocols(new String[] {PROTOCOL});
     socket.setSSLParameters(parameters);
-    socket.startHandshake();
-    String _ = network.peerName(socket.getSession()); // Fails without a peer certificate.
+    negotiate(socket);
     return socket;
   }
 
@@ -201,10 +193,8 @@ public final class Handshake {
     SSLSocket socket = startServerTls(plainSocket);
     DataInputStream in = new DataInputStream(socket.getInputStream());
     ConnectionHeader header = ConnectionHeader.read(in);
-    boolean hasIntroductions = hasIntroductions(socket);
-    Purpose purpose = hasIntroductions ? Purpose.of(in.readByte()) : Purpose.CALLS;
-    Introduction peer =
-        hasIntroductions ? Introduction.read(in) : Introduction.ofEarlierRelease(header.from());
+    Purpose purpose = Purpose.of(in.readByte());
+    Introduction peer = Introduction.read(in);
     Optional<Refusal> refusal =
         refusal(header, peer, network.peerMemberId(socket.getSession()))
             .or(() -> peers.storedRefusal(peer.member()));
@@ -224,11 +214,9 @@ public final class Handshake {
           "the member " + header.from() + " was rejected: " + refusal.get().reason());
     }
     out.writeByte(ACCEPTED);
-    if (hasIntroductions) {
-      self.introduction().write(out);
-      writeAddresses(
-          purpose == Purpose.ANNOUNCEMENT ? peers.addressesExcept(peer.member()) : List.of(), out);
-    }
+    self.introduction().write(out);
+    writeAddresses(
+        purpose == Purpose.ANNOUNCEMENT ? peers.addressesExcept(peer.member()) : List.of(), out);
     out.flush();
     if (purpose != Purpose.CALLS) {
       socket.close();
@@ -248,8 +236,7 @@ public final class Handshake {
     socket.setNeedClientAuth(true);
     socket.setHandshakeApplicationProtocolSelector(
         (_, offered) -> offered.contains(PROTOCOL) ? PROTOCOL : "");
-    socket.startHandshake();
-    String _ = network.peerName(socket.getSession()); // Fails without a peer certificate.
+    negotiate(socket);
     return socket;
   }
 
@@ -277,8 +264,12 @@ public final class Handshake {
     return error.map(reason -> new Refusal(Refusal.Kind.OTHER, reason));
   }
 
-  private static boolean hasIntroductions(SSLSocket socket) {
-    return PROTOCOL.equals(socket.getApplicationProtocol());
+  private void negotiate(SSLSocket socket) throws IOException {
+    socket.startHandshake();
+    String _ = network.peerName(socket.getSession()); // Fails without a peer certificate.
+    if (!PROTOCOL.equals(socket.getApplicationProtocol())) {
+      throw new IOException("it does not support the protocol " + PROTOCOL + "; upgrade it");
+    }
   }
 
   private static DataOutputStream output(SSLSocket socket) throws IOException {

@@ -8,17 +8,12 @@ import java.io.IOException;
 ///
 /// @param member the member's id
 /// @param process a random id of this run of the member, which tells it from a server that was
-///   started with a copy of its data directory; empty for releases up to 0.2.0
-/// @param address the address that the member advertises; empty for releases up to 0.2.0
+///   started with a copy of its data directory
+/// @param address the address that the member advertises
 /// @param lastIndex the index of the last log entry on the member's disk
 /// @param isMoving whether the member has a new address, and is still checking that it is no copy
 record Introduction(
     String member, String process, String address, long lastIndex, boolean isMoving) {
-
-  /// Stands in for the introduction of a member whose release sends none.
-  static Introduction ofEarlierRelease(String member) {
-    return new Introduction(member, "", "", Long.MAX_VALUE, /* isMoving= */ false);
-  }
 
   boolean isSameProcess(Introduction other) {
     return process.equals(other.process);

@@ -69,14 +69,7 @@ public final class PeerDirectory {
     Map<String, Long> indexes = commitIndexes();
     Handshake.OpenSocket answer = handshake.announce(address);
     Introduction peer = answer.peer();
-    if (peer.member().equals(handshake.self().member())) {
-      Introduction self = handshake.self().introduction();
-      // Only an earlier release accepts a copy of itself.
-      if (self.isMoving() && !peer.isSameProcess(self)) {
-        throw new RefusedByMemberException(
-            Refusal.duplicate(self.member(), address, self.address()));
-      }
-    } else if (!handshake.self().isMoving() && !peer.address().isEmpty()) {
+    if (!peer.member().equals(handshake.self().member()) && !handshake.self().isMoving()) {
       admitCallee(peer, address, indexes);
     }
     return answer.addresses();
@@ -255,7 +248,7 @@ public final class PeerDirectory {
   }
 
   private static boolean hasMoved(Introduction process, String previous) {
-    return !process.address().isEmpty() && !process.address().equals(previous);
+    return !process.address().equals(previous);
   }
 
   private static void logMove(Introduction process, String previous) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The response of `/binnacle/status`.
 ///
-/// @param encryptionKeys by resource; empty from releases up to 0.2.0
+/// @param encryptionKeys by resource
 /// @param membership that of a replicated store, as are the `featuresInUse`
 /// @param leader that of a shared store, as are the `servers`
 public record ServerStatus(

@@ -10,8 +10,6 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.ListOptions;
-import io.binnacle.spi.storage.Membership;
-import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
@@ -40,7 +38,7 @@ public final class ServerVersions {
 
   /// A server of the store.
   ///
-  /// @param version as `1.37`; empty if it has registered none, like releases up to 0.3.0
+  /// @param version as `1.37`; empty if it has registered none
   /// @param isRunning false if it is down or unreachable
   /// @param notes what it has added with [#annotate]
   public record Server(
@@ -122,7 +120,6 @@ public final class ServerVersions {
     Map<String, Boolean> running = new HashMap<>();
     if (storage.membership().isPresent()) {
       storage.membership().get().members().forEach(m -> running.put(m.id(), m.reachable()));
-      removeOutdated(registered, running, storage.membership().get());
     } else if (mayHaveOthers()) {
       servers.putAll(registered);
       storage.leadership().ifPresent(all -> all.servers().forEach(name -> running.put(name, true)));
@@ -142,31 +139,6 @@ public final class ServerVersions {
         new Server(
             self, Optional.of(served.toString()), /* isRunning= */ true, ObjectValue.empty()));
     return List.copyOf(servers.values());
-  }
-
-  /// Removes the entries of members whose release cannot serve the registered version. Such a
-  /// member has returned to release 0.3.0 after a rollback, and that release does not replace the
-  /// entry.
-  private void removeOutdated(
-      Map<String, Server> registered, Map<String, Boolean> running, Membership membership)
-      throws StorageException {
-    Optional<String> recorded = Optional.of(recorded());
-    List<Server> behind =
-        registered.values().stream()
-            .filter(server -> running.getOrDefault(server.name(), false))
-            .filter(server -> !server.version().equals(recorded))
-            .toList();
-    // This sends a request to each member, which a settled cluster does not need.
-    Map<String, Optional<Release>> releases = behind.isEmpty() ? Map.of() : membership.releases();
-    for (Server server : behind) {
-      Optional<Release> release = releases.getOrDefault(server.name(), Optional.empty());
-      Optional<KubernetesRelease> version = server.version().flatMap(KubernetesRelease::find);
-      if (release.isPresent()
-          && version.isPresent()
-          && !VersionRecord.isSupported(version.get(), release.get())) {
-        registered.remove(server.name());
-      }
-    }
   }
 
   private String recorded() throws StorageException {

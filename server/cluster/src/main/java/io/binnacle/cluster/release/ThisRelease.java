@@ -1,5 +1,6 @@
 package io.binnacle.cluster.release;
 
+import java.util.List;
 import io.binnacle.spi.storage.Release;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -7,6 +8,10 @@ import java.util.stream.Stream;
 
 /// The release that this process runs.
 public final class ThisRelease {
+  /// Releases up to 0.6.0 record these [ClusterFeatures] in a store, and ask each member for them.
+  private static final List<String> FEATURES =
+      List.of("encryption", "etcd-endpoint", "custom-resources");
+
   private ThisRelease() {}
 
   /// Returns the version in the jar's manifest; unpackaged classes have none.
@@ -18,9 +23,7 @@ public final class ThisRelease {
   public static Release get() {
     return new Release(
         version(),
-        Stream.concat(
-                Stream.of(Feature.values()).map(Feature::id),
-                VersionRecord.knownFeatures().stream())
+        Stream.concat(FEATURES.stream(), VersionRecord.knownFeatures().stream())
             .collect(Collectors.toSet()));
   }
 }

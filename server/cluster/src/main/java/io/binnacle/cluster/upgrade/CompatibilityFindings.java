@@ -101,11 +101,8 @@ public final class CompatibilityFindings {
   /// The response to one request of a scan.
   ///
   /// @param next the position at which the scan continues; empty at its end
-  /// @param checksCustomResources false from release 0.4.0
   public record Part(
-      @JsonUnwrapped Summary summary,
-      @JsonProperty("continue") Optional<String> next,
-      boolean checksCustomResources) {}
+      @JsonUnwrapped Summary summary, @JsonProperty("continue") Optional<String> next) {}
 
   private static final class Group {
     /// The first objects, as `NAMESPACE/NAME`.
@@ -198,6 +195,6 @@ public final class CompatibilityFindings {
   }
 
   Part asPart(Optional<String> next) {
-    return new Part(summary(), next, /* checksCustomResources= */ true);
+    return new Part(summary(), next);
   }
 }

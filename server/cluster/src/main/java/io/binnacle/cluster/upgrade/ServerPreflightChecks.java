@@ -71,8 +71,7 @@ final class ServerPreflightChecks {
     if (!answer.hasResponded()) {
       return blocker(
           "server-silent",
-          "server %s does not respond: it is starting or overloaded, or runs release 0.3.0 or earlier; try again, or upgrade Binnacle there"
-              .formatted(name));
+          "server %s does not respond: it is starting or overloaded; try again".formatted(name));
     }
     if (answer.readiness().isEmpty()) {
       return blocker(

@@ -13,7 +13,6 @@ import io.binnacle.clients.http.Proxy;
 import io.binnacle.clients.webhook.HollowPodRoutes;
 import io.binnacle.cluster.join.JoinTokenWriteCheck;
 import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.customresources.ServedCrds;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.customresources.conversion.FailingConversions;
@@ -134,9 +133,7 @@ public final class StoreLoader {
         crds,
         pluginApis,
         dashboard,
-        storage.membership().isPresent()
-            ? new CustomResourceGate(operations, api.builtIn(), new ClusterFeatures(storage))
-            : operations,
+        operations,
         requests);
   }
 

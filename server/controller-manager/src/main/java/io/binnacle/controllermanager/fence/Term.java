@@ -46,7 +46,7 @@ public final class Term implements WriteFence {
 
   @Override
   public CommitResult commit(Store store, Commit commit) throws StorageException {
-    // A successor that runs release 0.2.0 does not write the key, so only this check notices it.
+    // A successor may not have written the key, so only this check notices it.
     if (hasEnded() || !isLeader.getAsBoolean()) {
       throw endAndReject();
     }

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The log levels of a running process: a general one, and exceptions for single loggers and
 /// packages. Thread-safe.
@@ -34,21 +33,13 @@ final class LogLevels {
   }
 
   /// Returns the full names of the classes and packages that have this full name or end with it,
-  /// since the log shows only the last part. A class has a logger from its first use on. Adds the
-  /// classes that the name selected in an earlier release.
+  /// since the log shows only the last part. A class has a logger from its first use on.
   List<String> find(String name) {
-    List<String> current =
-        context.getLoggerList().stream()
-            .map(Logger::getName)
-            .filter(logger -> logger.equals(name) || logger.endsWith("." + name))
-            .filter(logger -> !logger.equals(Logger.ROOT_LOGGER_NAME))
-            .toList();
-    Stream<String> moved =
-        RenamedLogger.all().stream()
-            .filter(renamed -> renamed.wasSelectedBy(name))
-            .filter(renamed -> current.stream().noneMatch(renamed::isAtOrBelow))
-            .map(RenamedLogger::name);
-    return Stream.concat(current.stream(), moved).distinct().toList();
+    return context.getLoggerList().stream()
+        .map(Logger::getName)
+        .filter(logger -> logger.equals(name) || logger.endsWith("." + name))
+        .filter(logger -> !logger.equals(Logger.ROOT_LOGGER_NAME))
+        .toList();
   }
 
   synchronized void setGeneral(Level level) {

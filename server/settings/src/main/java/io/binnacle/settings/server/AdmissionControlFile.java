@@ -34,11 +34,7 @@ import java.util.function.Predicate;
 /// @param warnings a line for each part that has no effect, which kube-apiserver ignores too
 record AdmissionControlFile(Map<String, AdmissionSection> sections, List<String> warnings) {
   private static final Set<String> TYPES =
-      Set.of(
-          "apiserver.config.k8s.io/v1",
-          "apiserver.k8s.io/v1alpha1",
-          // Not a version of kube-apiserver's, but releases up to 0.5.0 accepted it.
-          "apiserver.config.k8s.io/v1alpha1");
+      Set.of("apiserver.config.k8s.io/v1", "apiserver.k8s.io/v1alpha1");
 
   /// The plugins whose configurations may also be the whole file, by the member in which each is.
   private static final Map<String, String> WITHOUT_KIND =

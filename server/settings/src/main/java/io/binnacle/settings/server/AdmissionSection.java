@@ -155,14 +155,10 @@ record AdmissionSection(ObjectValue content, String path) {
     for (int i = 0; i < object.size(); i++) {
       String name = object.nameAt(i);
       Value member = object.valueAt(i);
-      // Earlier releases also took the keys of Binnacle's own file.
       fields.entrySet().stream()
           .filter(
               field ->
-                  name.equals(KebabCase.of(field.getKey()))
-                      || (ignoresCase
-                          ? field.getKey().equalsIgnoreCase(name)
-                          : field.getKey().equals(name)))
+                  ignoresCase ? field.getKey().equalsIgnoreCase(name) : field.getKey().equals(name))
           .findFirst()
           .ifPresentOrElse(
               field ->

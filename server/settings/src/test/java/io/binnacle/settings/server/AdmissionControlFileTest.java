@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AdmissionControlFileTest {
   private static final String HEADER =
@@ -53,13 +52,13 @@ class AdmissionControlFileTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"apiserver.k8s.io/v1alpha1", "apiserver.config.k8s.io/v1alpha1"})
-  void acceptsOlderVersions(String apiVersion) throws Exception {
+  @Test
+  void acceptsTheOlderVersion() throws Exception {
     String plugin =
         "{name: PodSecurity, configuration: {%s, exemptions: {runtimeClasses: [a]}}}"
             .formatted(POD_SECURITY);
-    String file = HEADER.formatted(plugin).replace("apiserver.config.k8s.io/v1", apiVersion);
+    String file =
+        HEADER.formatted(plugin).replace("apiserver.config.k8s.io/v1", "apiserver.k8s.io/v1alpha1");
     assertThat(podSecurity(extensions(file)).section().items("exemptions", "runtime-classes"))
         .hasSize(1);
   }

@@ -18,8 +18,6 @@ import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Fills a data directory that has no store, for `restore` and `import`, so that a crash at any
 /// point leaves either no store or the complete one. The caller holds the directory's lock.
@@ -32,13 +30,11 @@ public final class StagedRestore {
   private final Path data;
   private final Path staging;
   private final Path ready;
-  private final LegacyRestoreLeftovers leftovers;
 
   public StagedRestore(Path data) {
     this.data = data;
     this.staging = data.resolve("restore.new");
     this.ready = data.resolve("restore.ready");
-    this.leftovers = new LegacyRestoreLeftovers(data);
   }
 
   /// Writes the new state.
@@ -75,7 +71,6 @@ public final class StagedRestore {
   private void build(String store, Contents contents) throws IOException, SpiException {
     DurableDirectory.make(staging, ReadAccess.OWNER);
     emptyStaging();
-    leftovers.delete();
     DurableDirectory.make(OfflineStore.directory(staging), ReadAccess.OWNER);
     DurableFile.write(
         staging.resolve(DataDirectory.STORE_NAME), ReadAccess.EVERYBODY, store + "\n");
@@ -115,8 +110,7 @@ public final class StagedRestore {
 
   /// Whether a restore or import has begun and has no complete store yet. No lock is needed.
   public boolean isInterrupted() throws StartException {
-    return !isDecided()
-        && ((Files.exists(staging) && !OfflineStore.exists(data)) || !leftovers.files().isEmpty());
+    return !isDecided() && Files.exists(staging) && !OfflineStore.exists(data);
   }
 
   /// @throws StartException if [#isInterrupted]
@@ -127,9 +121,7 @@ public final class StagedRestore {
           data
               + ": a restore or import has not finished, so there is no usable store; run that"
               + " command again, or delete "
-              + Stream.concat(Stream.of(staging).filter(Files::exists), leftovers.files().stream())
-                  .map(Path::toString)
-                  .collect(Collectors.joining(" and "))
+              + staging
               + " to start without data");
     }
   }

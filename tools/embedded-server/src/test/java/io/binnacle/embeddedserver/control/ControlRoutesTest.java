@@ -161,14 +161,6 @@ class ControlRoutesTest {
     client.post(path + "/manifests", body).expect(422, "is a Helm chart");
   }
 
-  @Test
-  void acceptsTheKustomizationFileThatEarlierKitsSend() throws Exception {
-    String text = "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}";
-    String body = "{'manifests': [{'source': 'crd/NAME', 'text': '" + text + "'}]}";
-    client.post(path + "/manifests", body.replace("NAME", "kustomization.yaml")).expect(204);
-    client.post(path + "/manifests", body.replace("NAME", "a.yaml")).expect(422, "kustomization");
-  }
-
   @ParameterizedTest
   @CsvSource({"'', 0", "'{''history'': true}', 1"})
   void aForkHasEarlierHistoryOnRequest(String body, int changes) throws Exception {

@@ -26,7 +26,6 @@ public final class MemberListCodec {
         out.writeLong(member.appliedIndex());
         out.writeLong(member.lag());
       }
-      // At the end, where members of earlier releases ignore it.
       for (Member member : members) {
         out.writeBoolean(member.reachable());
       }
@@ -43,9 +42,6 @@ public final class MemberListCodec {
     for (int i = 0; i < count; i++) {
       members.add(
           new Member(in.readUTF(), in.readUTF(), role(in.readUTF()), in.readLong(), in.readLong()));
-    }
-    if (in.available() == 0) {
-      return members; // From a member of an earlier release.
     }
     List<Member> complete = new ArrayList<>();
     for (Member member : members) {

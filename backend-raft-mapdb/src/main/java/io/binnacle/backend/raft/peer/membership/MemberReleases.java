@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import io.binnacle.backend.raft.channel.CallFailedException;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.spi.storage.Release;
@@ -23,8 +22,7 @@ import java.util.function.UnaryOperator;
 
 /// Tells other members which release this one runs, and asks them for theirs. Thread-safe.
 ///
-/// Members are asked each time, and the answers are not in the log: a member that goes back to the
-/// first release would leave its entry there.
+/// Members are asked each time, and the answers are not in the log: a rollback needs no quorum.
 public final class MemberReleases {
   private static final long ANSWER_MILLIS = 1000;
   private static final Executor VIRTUAL_THREADS =
@@ -34,7 +32,7 @@ public final class MemberReleases {
   private final Supplier<List<String>> others;
   private final UnaryOperator<String> names;
   private final PeerConnections connections;
-  private volatile Release own = Release.FIRST;
+  private volatile Release own = new Release("unknown", Set.of());
 
   /// @param others returns the ids of the other members
   /// @param names returns the name of the member with an id
@@ -73,18 +71,12 @@ public final class MemberReleases {
                 CallKind.RELEASE
                     .request(connections, member)
                     .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                    .handle((body, failure) -> failure == null ? decode(body) : releaseOf(failure))
+                    .handle(
+                        (body, failure) ->
+                            failure == null ? decode(body) : Optional.<Release>empty())
                     .join(),
             VIRTUAL_THREADS)
         .completeOnTimeout(Optional.empty(), ANSWER_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  /// Only the first release answers this call with a failure: it does not know the kind.
-  private static Optional<Release> releaseOf(Throwable failure) {
-    return failure instanceof CallFailedException
-            || failure.getCause() instanceof CallFailedException
-        ? Optional.of(Release.FIRST)
-        : Optional.empty();
   }
 
   /// Returns the answer to another member's call.

@@ -16,8 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /// the current leader.
 final class LostLogCheck {
   /// A field of the leader's call that Ratis does not use, with the last entry that the follower
-  /// has acknowledged in this term. Releases up to 0.5.0 neither send nor read it. It must never
-  /// change.
+  /// has acknowledged in this term. It must never change.
   private static final int ACKNOWLEDGED_FIELD = 1000;
 
   private final RaftServer.Division division;

@@ -459,15 +459,7 @@ final class PipelinedLogAppender extends LogAppenderBase {
             failure.request().getEntriesCount() > 0
                 ? failure.request().getEntries(0).getIndex()
                 : RaftLog.INVALID_LOG_INDEX;
-        // A follower on 0.5.0 or earlier that has lost acknowledged entries needs them again. Later
-        // releases rejoin instead, see `LostLogCheck`.
-        boolean hasLostEntries =
-            first == RaftLog.INVALID_LOG_INDEX
-                && reply.getNextIndex() <= getFollower().getMatchIndex();
-        restartAt(
-            hasLostEntries
-                ? reply.getNextIndex()
-                : getNextIndexForInconsistency(first, reply.getNextIndex()));
+        restartAt(getNextIndexForInconsistency(first, reply.getNextIndex()));
       }
       case NOT_LEADER -> {
         onFollowerTerm(reply.getTerm());

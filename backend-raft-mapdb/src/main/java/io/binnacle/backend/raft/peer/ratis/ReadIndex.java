@@ -65,7 +65,7 @@ public final class ReadIndex {
 
   /// Answers a follower's [CallKind#READ_INDEX].
   ///
-  /// @param request the follower's term; empty up to release 0.5.0
+  /// @param request the follower's term; empty if it may have forgotten one
   public CompletableFuture<Long> findFor(String follower, byte[] request) {
     long term = status.term();
     if (request.length == Long.BYTES

@@ -2,7 +2,6 @@ package io.binnacle.backend.raft.peer.ratis;
 
 import io.binnacle.backend.raft.channel.CallHandler.Answer;
 import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
-import io.binnacle.backend.raft.peer.transfer.SnapshotDigestOptOut;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
 import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
 import io.binnacle.backend.raft.snapshot.SnapshotChecksum;
@@ -21,8 +20,7 @@ import org.apache.ratis.util.MD5FileUtil;
 /// Writes the chunks of a received snapshot to its file, and passes them on to Ratis without their
 /// data. Ratis would hash all of it by MD5, which takes a quarter of the transfer's time. The
 /// snapshot's own checksum is quicker, and also shows damage on the leader's disk before this
-/// member's snapshots are replaced. The answer to the first chunk tells the leader that it need not
-/// hash either.
+/// member's snapshots are replaced.
 ///
 /// Ratis still checks the leader's term and the order, creates the file from the first chunk, and
 /// puts it in place after the last. Used by one thread at a time.
@@ -50,7 +48,7 @@ public final class SnapshotChunkWriter implements SnapshotReceiver.Installer {
       firstChunkDigest = ByteString.copyFrom(digest.digest());
       checksum = new SnapshotChecksum(chunk.getTotalSize());
       verify(chunk, part);
-      ratis.install(request, SnapshotDigestOptOut.addTo(answer));
+      ratis.install(request, answer);
       return;
     }
     Path file =

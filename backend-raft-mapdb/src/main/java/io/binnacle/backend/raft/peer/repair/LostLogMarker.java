@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// A file whose presence shows that a member's log must not be used again, although its files may
 /// be intact. It contains the reason as a line of text, and is next to the log so that it moves
-/// with it. Releases up to 0.5.0 ignore it.
+/// with it.
 ///
 /// @param group the directory of the Raft group
 public record LostLogMarker(Path group) {

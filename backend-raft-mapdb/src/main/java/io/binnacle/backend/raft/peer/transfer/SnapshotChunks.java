@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.NoSuchElementException;
@@ -47,10 +46,6 @@ final class SnapshotChunks implements Closeable {
   private final FileInfo file;
   private final InputStream in;
   private final SnapshotChecksum checksum;
-  private final MessageDigest digest = MD5FileUtil.newMD5();
-
-  /// Whether the last chunk gets the digest of the file.
-  private volatile boolean sendsDigest = true;
 
   private long bytesTaken;
 
@@ -139,11 +134,6 @@ final class SnapshotChunks implements Closeable {
     unanswered.removeFirst();
   }
 
-  /// Stops hashing the file, for a receiver that does not need its digest.
-  void omitDigest() {
-    sendsDigest = false;
-  }
-
   private CompletableFuture<SnapshotChunkProto> readAhead(int index) {
     return CompletableFuture.supplyAsync(() -> read(index), VIRTUAL_THREADS);
   }
@@ -173,7 +163,7 @@ final class SnapshotChunks implements Closeable {
     boolean isLast = offset + data.length == size();
     checksum.add(offset, ByteBuffer.wrap(data));
     if (isLast) {
-      // Without the last chunk, no member installs the snapshot, whichever release it runs.
+      // Without the last chunk, no member installs the snapshot.
       checksum.verify(file.getPath());
     }
     FileChunkProto.Builder chunk =
@@ -184,11 +174,9 @@ final class SnapshotChunks implements Closeable {
             .setChunkIndex(index)
             .setDone(isLast)
             .setData(UnsafeByteOperations.unsafeWrap(data));
-    if (sendsDigest) {
-      digest.update(data);
-      if (isLast) {
-        chunk.setFileDigest(ByteString.copyFrom(digest.digest()));
-      }
+    if (index == 0 && isLast) {
+      // The receiver passes only the data of the first chunk to Ratis, which checks this digest.
+      chunk.setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(data)));
     }
     return chunk.build();
   }

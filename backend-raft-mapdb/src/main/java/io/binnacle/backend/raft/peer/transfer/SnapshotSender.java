@@ -156,9 +156,6 @@ public final class SnapshotSender implements AutoCloseable {
           || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
         return reply;
       }
-      if (SnapshotDigestOptOut.isIn(reply)) {
-        chunks.omitDigest();
-      }
       chunks.advance();
       if (!chunks.hasNext()) {
         logProgress("sent a snapshot to a member", chunks);
@@ -309,8 +306,7 @@ public final class SnapshotSender implements AutoCloseable {
               CallKind.PROGRESS
                   .request(connections, member, transfer.getBytes(StandardCharsets.UTF_8))
                   .get(POLL_MILLIS, TimeUnit.MILLISECONDS));
-      // The first number is the index of the last applied log entry. Members of the first release
-      // send only that.
+      // The index of the last applied log entry. The steps follow if the member knows the transfer.
       answer.getLong();
       return Optional.of(
           answer.hasRemaining()

@@ -1,10 +1,8 @@
 package io.binnacle.backend.raft.peer.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.binnacle.spi.storage.Member;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,14 +15,5 @@ class MemberListCodecTest {
   @Test
   void encodingRoundTrips() throws Exception {
     assertThat(MemberListCodec.decode(MemberListCodec.encode(MEMBERS))).isEqualTo(MEMBERS);
-  }
-
-  @Test
-  void membersOfTheFirstReleaseDoNotReportReachability() throws Exception {
-    byte[] bytes = MemberListCodec.encode(MEMBERS);
-    byte[] earlier = Arrays.copyOf(bytes, bytes.length - MEMBERS.size());
-    assertThat(MemberListCodec.decode(earlier))
-        .extracting(Member::id, Member::reachable)
-        .containsExactly(tuple("a", true), tuple("b", true));
   }
 }

@@ -3,7 +3,6 @@ package io.binnacle.backend.raft.peer.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.backend.raft.DigestCounter;
 import io.binnacle.backend.raft.snapshot.DamagedSnapshotException;
 import io.binnacle.backend.raft.snapshot.SnapshotFooters;
 import io.binnacle.testing.FileDamage;
@@ -37,7 +36,6 @@ class SnapshotChunksTest {
     }
     SnapshotFooters.appendTo(path);
     long at = 0;
-    DigestCounter digests = new DigestCounter();
     try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path))) {
       for (int i = 0; chunks.hasNext(); i++) {
         SnapshotChunkProto chunkMessage = chunks.next();
@@ -50,26 +48,23 @@ class SnapshotChunksTest {
         assertThat(chunkMessage.getDone()).isEqualTo(at == SIZE);
         assertThat(chunks.next()).isSameAs(chunkMessage);
         chunks.advance();
-        assertThat(chunk.getFileDigest().isEmpty()).isNotEqualTo(chunkMessage.getDone());
+        assertThat(chunk.getFileDigest()).isEmpty();
       }
-      assertThat(digests.digestsOf(SIZE)).isEqualTo(1);
     }
     assertThat(at).isEqualTo(SIZE);
   }
 
-  /// Members of earlier releases pass the chunks to Ratis as they are, which checks the digest.
+  /// The receiver passes it to Ratis as it is, which checks the digest.
   @Test
-  void withoutOptOutTheChunksAreThoseOfRatis() throws Exception {
-    byte[] content = new byte[5 << 20];
+  void anOnlyChunkIsThatOfRatis() throws Exception {
+    byte[] content = new byte[1 << 20];
     new Random(1).nextBytes(content);
     Path path = SnapshotFooters.appendTo(Files.write(directory.resolve("snapshot"), content));
     try (SnapshotChunks chunks = new SnapshotChunks(snapshot(path));
         FileChunkReader ratis =
             FileChunkReader.newInstance(new FileInfo(path, null), Path.of("sm", "snapshot"))) {
-      for (int i = 0; i < 3; i++) {
-        assertThat(chunks.next().getFileChunks(0)).isEqualTo(ratis.readFileChunk(2 << 20));
-        chunks.advance();
-      }
+      assertThat(chunks.next().getFileChunks(0)).isEqualTo(ratis.readFileChunk(2 << 20));
+      chunks.advance();
       assertThat(chunks.hasNext()).isFalse();
     }
   }

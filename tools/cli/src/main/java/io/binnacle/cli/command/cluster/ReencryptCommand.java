@@ -5,9 +5,7 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;
-import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import java.time.Duration;
@@ -22,8 +20,7 @@ public final class ReencryptCommand {
   private ReencryptCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(ServerStatus.class)) {
-      requireComparisonOfKeys(client.get(ServerStatus.PATH).as(ServerStatus.class));
+    try (ApiClient client = call.clientFor(ReencryptionHandler.PassResult.class)) {
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();
       while (purge.isEmpty()) {
@@ -36,21 +33,6 @@ public final class ReencryptCommand {
       awaitPurge(client, purge.get());
       call.print("removed their earlier values from the stores of all servers");
       return ExitStatus.CLEAN;
-    }
-  }
-
-  /// A server of release 0.2.0 reports success without checking the keys of the other servers.
-  private static void requireComparisonOfKeys(ServerStatus status) throws StartException {
-    int members = status.membership().map(list -> list.members().size()).orElse(0);
-    boolean isAlone = members <= 1 && status.servers().orElse(List.of()).size() <= 1;
-    if (!isAlone && status.encryptionKeys().isEmpty()) {
-      throw CommandErrors.failure(
-          "server "
-              + status.node()
-              + " runs release "
-              + status.version()
-              + ", which cannot check that all servers encrypt with the same key; upgrade all"
-              + " servers first");
     }
   }
 

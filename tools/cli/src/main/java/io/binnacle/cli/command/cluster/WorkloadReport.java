@@ -131,8 +131,7 @@ record WorkloadReport(Overview overview, String namespace, Optional<List<Problem
     boolean isUnknown = response.status() == NOT_FOUND || response.status() == FORBIDDEN;
     if (isUnknown || !response.object().has("problems")) {
       throw new ClientException(
-          "cannot check workloads: --workloads needs an authenticated user, and a server that runs"
-              + " Binnacle 0.4.0 or later"
+          "cannot check workloads: --workloads needs an authenticated user, and a Binnacle server"
               + (isUnknown ? " (" + TerminalText.plain(response.message()) + ")" : ""));
     }
     WorkloadReport report =

@@ -53,7 +53,7 @@ public final class HistoryCommand {
       if (history.has("metadata")) {
         throw new ClientException(
             "the server has no history of this object: an aggregated API serves it, or the server"
-                + " is not Binnacle 0.3.0 or later");
+                + " is not Binnacle");
       }
       if (isJson) {
         FormatFlag.printJson(history, call.out());

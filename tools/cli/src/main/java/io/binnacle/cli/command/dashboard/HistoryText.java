@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The history of an object for a terminal, the oldest revision first.
 final class HistoryText {
 
-  /// The parts of the dashboard's response that are printed, as any release sends them.
+  /// The parts of the dashboard's response that are printed.
   record History(
       Position horizon,
       Optional<Position> lostStart,
@@ -68,7 +68,7 @@ final class HistoryText {
     return lines.stream().map(TerminalText::escaped).toList();
   }
 
-  /// Servers before 0.4.0 report only the horizon.
+  /// Without a lost start, the history begins where the server has begun to keep it.
   private static String lostStart(History history) {
     Position start = history.lostStart().orElse(history.horizon());
     String end = start.text();

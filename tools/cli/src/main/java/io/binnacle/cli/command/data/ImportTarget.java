@@ -49,11 +49,9 @@ final class ImportTarget {
 
   void requireEmpty() throws SpiException {
     RestoreCommand.requireNoStore(configuration, path);
-    // An interrupted import of release 0.2.0 left its keys, which `writePki` compares.
-    if (pki.isPresent()
-        && Files.exists(path.resolve(PKI))
-        && !new StagedRestore(path).isInterrupted()) {
-      throw pkiExists();
+    if (pki.isPresent() && Files.exists(path.resolve(PKI))) {
+      throw SpiException.misconfigured(
+          "--pki: " + path.resolve(PKI) + " exists; specify a data directory without it");
     }
   }
 
@@ -65,11 +63,6 @@ final class ImportTarget {
       directory = directory.getParent();
     }
     return directory;
-  }
-
-  private SpiException pkiExists() {
-    return SpiException.misconfigured(
-        "--pki: " + path.resolve(PKI) + " exists; specify a data directory without it");
   }
 
   Path configurationFile() {
@@ -91,7 +84,7 @@ final class ImportTarget {
                   StoreOnlyData.mark(staging);
                 }
                 if (pki.isPresent()) {
-                  writePki(pki.get(), staging.resolve(PKI));
+                  pki.get().writeTo(staging.resolve(PKI));
                 }
                 createMissingKeys(staging.resolve(PKI));
                 if (settings.isPresent()) {
@@ -110,16 +103,6 @@ final class ImportTarget {
     for (SharedKey key : SharedKey.ESSENTIAL) {
       if (key.files().stream().noneMatch(name -> Files.exists(path.resolve(PKI).resolve(name)))) {
         key.createIfMissing(directory, Clock.systemUTC());
-      }
-    }
-  }
-
-  private void writePki(ImportedPki imported, Path directory) throws IOException, SpiException {
-    imported.writeTo(directory);
-    for (String name : imported.fileNames()) {
-      Path existing = path.resolve(PKI).resolve(name);
-      if (Files.exists(existing) && Files.mismatch(existing, directory.resolve(name)) >= 0) {
-        throw pkiExists();
       }
     }
   }

@@ -73,10 +73,7 @@ public final class VersionChangeCommands {
           FormatFlag.PARAMETER);
 
   private static final Pattern MINOR = Pattern.compile("v?(\\d+\\.\\d+)(\\.\\d+)?");
-  private static final int OK = 200;
   private static final int NOT_FOUND = 404;
-  private static final String FIRST_CRD =
-      "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=1";
 
   /// What the other version would do with the stored objects.
   private record Scan(
@@ -210,32 +207,19 @@ public final class VersionChangeCommands {
       throws SpiException {
     CompatibilityFindings findings = new CompatibilityFindings();
     Optional<String> position = Optional.of("");
-    boolean checksCustomResources = true;
     while (position.isPresent()) {
       String query = parameter(VersionChangeHandler.CONTINUE, position.get());
       ObjectValue json = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
       CompatibilityFindings.Part part = ApiResponse.bind(json, CompatibilityFindings.Part.class);
       findings.addAll(part.summary());
-      checksCustomResources &= part.checksCustomResources();
       position = part.next();
-    }
-    List<PreflightFinding> warnings = new ArrayList<>(findings.warnings());
-    if (!checksCustomResources && mayHaveCrds(client)) {
-      warnings.add(
-          CompatibilityFindings.warning(
-              "the server's release does not check custom resources; upgrade Binnacle first"));
     }
     return new Scan(
         findings.summary(),
-        warnings,
+        findings.warnings(),
         ignoresObjects
             ? List.of()
             : findings.blockers("fix that, or pass " + IGNORE_OBJECTS.name()));
-  }
-
-  private static boolean mayHaveCrds(ApiClient client) throws SpiException {
-    ApiResponse crds = client.get(FIRST_CRD);
-    return crds.status() != OK || !crds.object().items("items").isEmpty();
   }
 
   @SuppressWarnings("SystemConsoleNull")
@@ -254,7 +238,7 @@ public final class VersionChangeCommands {
   private static ObjectValue objectOf(ApiResponse response) throws SpiException {
     if (response.status() == NOT_FOUND) {
       throw CommandErrors.failure(
-          "the server cannot change its Kubernetes version: it is store-only, or runs release 0.3.0 or earlier");
+          "the server cannot change its Kubernetes version: it is store-only");
     }
     return response.object();
   }

@@ -104,9 +104,9 @@ class WorkloadReportTest {
       quoteCharacter = '`',
       textBlock =
           """
-          404 | {} | Binnacle 0.4.0 or later (the server returned 404)
-          403 | {} | Binnacle 0.4.0 or later (the server returned 403)
-          200 | {'pods': {'errors': 1, 'items': []}} | Binnacle 0.4.0 or later
+          404 | {} | a Binnacle server (the server returned 404)
+          403 | {} | a Binnacle server (the server returned 403)
+          200 | {'pods': {'errors': 1, 'items': []}} | a Binnacle server
           200 | {'problems': [], 'forbidden': ['pods']} | you may not list Pods in namespace shop
           503 | {'message': 'starting'} | the server returned 503: starting
           """)

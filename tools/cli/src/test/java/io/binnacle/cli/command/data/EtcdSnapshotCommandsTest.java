@@ -384,25 +384,6 @@ class EtcdSnapshotCommandsTest {
   }
 
   @Test
-  void theRemainsOfAnImportInPlaceAreReplacedUnlessTheirKeysDiffer() throws Exception {
-    String[] flags = {"--store-only", "--pki", path("pki")};
-    assertThat(importSample(flags).err()).isEmpty();
-    Files.move(data().resolve("store/restore"), data().resolve("store/restore.tmp"));
-    Path authority = data().resolve("pki/etcd/ca.crt");
-    String imported = Files.readString(authority);
-
-    Files.writeString(authority, "another CA");
-    assertThat(importSample(flags).err()).contains("pki exists");
-    assertThat(authority).hasContent("another CA");
-    assertThat(CommandRun.of(folder, "dev", "--data-dir", path("data")).err())
-        .contains("has not finished");
-
-    Files.writeString(authority, imported);
-    assertThat(importSample(flags).err()).isEmpty();
-    assertThat(CommandRun.of(folder, "verify", path("data")).out()).contains("good");
-  }
-
-  @Test
   void aDamagedSnapshotIsNamed() throws Exception {
     byte[] bytes = Files.readAllBytes(folder.resolve("snapshot.db"));
     bytes[bytes.length / 2]++;

@@ -116,9 +116,6 @@ class InterruptedCommandsTest {
           "backup", path("with-keys"), "--data-dir=" + path("h2"), "--key-file=" + path("key"));
     }
     ServerHere.run("restore", path("backup"), "--store=raft-mapdb", "--data-dir=" + path("raft"));
-    DurableDirectory.make(folder.resolve("remains/store"), ReadAccess.OWNER);
-    Files.writeString(folder.resolve("remains/store.name"), "raft-mapdb\n");
-    Files.writeString(folder.resolve("remains/store/restore.tmp"), "BNCL");
     try (StoreOnlyMember a = StoreOnlyMember.start(folder, "a", ReservedPorts.next(), "--init")) {
       a.addMember("b").close();
     }
@@ -156,7 +153,6 @@ class InterruptedCommandsTest {
                 "restore",
                 path("with-keys"),
                 "--key-file=" + path("key")),
-            new Scenario("restore over remains", "remains", store, "restore", path("backup")),
             new Scenario(
                 "import",
                 "empty",

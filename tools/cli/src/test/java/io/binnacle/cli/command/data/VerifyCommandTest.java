@@ -11,41 +11,12 @@ import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class VerifyCommandTest {
   @TempDir private Path folder;
-
-  /// Release 0.2.0 restored in place, and left these files when it was interrupted.
-  @ParameterizedTest
-  @CsvSource({
-    "raft-mapdb, store/restore.tmp",
-    "h2, store/tables.mv.db",
-    "h2, import.backup",
-    "h2, import.backup.new"
-  })
-  void theRemainsOfARestoreInPlaceAreNoStore(String store, String file) throws Exception {
-    Path data = folder.resolve("data");
-    Files.createDirectories(data.resolve("store"));
-    Files.writeString(data.resolve("store.name"), store + "\n");
-    Files.createFile(data.resolve(file));
-    String flag = "--data-dir=" + data;
-
-    for (CommandRun run :
-        List.of(
-            CommandRun.of(folder, "verify", data.toString()),
-            CommandRun.of(folder, "dev", flag),
-            CommandRun.of(folder, "server", "--name=a", "--init", "--secure-port=0", flag),
-            CommandRun.of(folder, "migrate", "--to=h2", flag))) {
-      assertThat(run.err()).contains("a restore or import has not finished");
-      assertThat(run.status()).isEqualTo(ExitStatus.FAILURE);
-    }
-  }
 
   @Test
   void theStoreThatFilledTheDirectoryIsTheOneThatReadsIt() throws Exception {
