@@ -85,7 +85,6 @@ public final class StoreLoader {
   /// Must follow [#check].
   public OpenStore load(StoreServices services, RequestComponents requests)
       throws SpiException, InterruptedException {
-    StorageBackend storage = store.observed();
     StorageBackend forObjects = services.maintenance().storageForObjects();
     ObjectStore objects =
         new ObjectStore(
