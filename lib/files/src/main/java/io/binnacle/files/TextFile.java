@@ -14,7 +14,6 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.apache.commons.io.Charsets;
 import org.apache.commons.io.input.BOMInputStream;
 
 /// Turns the files that people write into text. They are in UTF-8, or in the encoding of their
@@ -56,7 +55,8 @@ public final class TextFile {
             .setByteArray(content)
             .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE)
             .get()) {
-      Charset encoding = Charsets.toCharset(in.getBOMCharsetName(), StandardCharsets.UTF_8);
+      Charset encoding =
+          in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : StandardCharsets.UTF_8;
       CharBuffer text = CharBuffer.allocate(content.length);
       boolean isComplete =
           !encoding

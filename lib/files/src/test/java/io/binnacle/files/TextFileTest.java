@@ -1,5 +1,6 @@
 package io.binnacle.files;
 
+import java.nio.charset.Charset;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,7 +16,7 @@ class TextFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void theByteOrderMarkSelectsTheEncoding(String encoding) throws Exception {
+  void theByteOrderMarkSelectsTheEncoding(Charset encoding) throws Exception {
     byte[] content = ("\uFEFF" + TEXT).getBytes(encoding);
 
     assertThat(TextFile.decode("f", content)).isEqualTo(TEXT);
