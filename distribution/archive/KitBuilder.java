@@ -30,9 +30,9 @@ final class KitBuilder {
           "lib/threads",
           "lib/views",
           "distribution/launcher",
-          "testing/binnacle-test",
-          "testing/plugin-test",
-          "testing/spi-tck");
+          "kits/binnacle-test",
+          "kits/plugin-test",
+          "kits/spi-tck");
 
   /// Their Javadoc is their manual.
   private static final Set<String> WITH_SOURCES =

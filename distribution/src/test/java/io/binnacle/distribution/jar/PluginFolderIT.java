@@ -33,7 +33,7 @@ class PluginFolderIT {
   private static final String MAIN_CLASS = "io/binnacle/examples/label/RequiredLabelPlugin.class";
   private static final String POLICY_CLASS = "io/binnacle/examples/label/RequiredLabel.class";
 
-  private static final String[] SPI = {"spi", "testing/spi-tck"};
+  private static final String[] SPI = {"spi", "kits/spi-tck"};
 
   @TempDir static Path work;
   private static Path requiredLabel;

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// Runs the recipes for tests in other languages.
 final class ClientRecipe {
-  static final Path SOURCES = Checkout.resolve("testing/clients/recipes");
+  static final Path SOURCES = Checkout.resolve("kits/clients/recipes");
 
   private ClientRecipe() {}
 

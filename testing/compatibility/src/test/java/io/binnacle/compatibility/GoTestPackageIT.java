@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the tests of the Go package `binnacletest` and of its example.
 @Tag(Tier.FULL)
 class GoTestPackageIT {
-  private static final Path PACKAGE = Checkout.resolve("testing/clients/go");
+  private static final Path PACKAGE = Checkout.resolve("kits/clients/go");
   private static final List<String> GO_TEST = List.of("go", "test", "-count=1", "-v");
 
   @TempDir private Path directory;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Installs the pytest plugin's wheel, and runs its example and its own tests.
 @Tag(Tier.FULL)
 class PytestPluginIT {
-  private static final Path PLUGIN = Checkout.resolve("testing/clients/python");
+  private static final Path PLUGIN = Checkout.resolve("kits/clients/python");
   private static final Path VENV = ModulePaths.CLIENTS.resolve("pytest");
 
   @Test

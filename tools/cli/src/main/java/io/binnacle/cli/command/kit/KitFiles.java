@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/// Reads the sources of the test kits, which the build copies from `testing/clients` into the jar.
+/// Reads the sources of the test kits, which the build copies from `kits/clients` into the jar.
 final class KitFiles {
   private KitFiles() {}
 

@@ -20,7 +20,7 @@ class ExampleIT {
                 work,
                 "lib/embedded",
                 "distribution/launcher",
-                "testing/binnacle-test"))
+                "kits/binnacle-test"))
         .isNotEmptyFile();
     assertThat(work.resolve("website-operator-java/target/surefire-reports"))
         .isDirectoryContaining("glob:**WebsiteOperatorTest.txt");

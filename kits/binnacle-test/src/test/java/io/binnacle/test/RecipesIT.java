@@ -26,7 +26,7 @@ class RecipesIT {
     Files.write(
         Files.createDirectory(work.resolve(".mvn")).resolve("maven.config"),
         ExampleBuild.options(
-            work, "lib/embedded", "distribution/launcher", "testing/binnacle-test"));
+            work, "lib/embedded", "distribution/launcher", "kits/binnacle-test"));
   }
 
   @ParameterizedTest

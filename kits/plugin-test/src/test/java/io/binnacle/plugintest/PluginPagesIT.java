@@ -31,8 +31,8 @@ class PluginPagesIT {
     "lib/embedded",
     "lib/threads",
     "distribution/launcher",
-    "testing/binnacle-test",
-    "testing/plugin-test"
+    "kits/binnacle-test",
+    "kits/plugin-test"
   };
 
   @TempDir static Path work;
