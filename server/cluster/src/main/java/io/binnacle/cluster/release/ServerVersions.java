@@ -1,7 +1,7 @@
 package io.binnacle.cluster.release;
 
+import io.binnacle.json.Json;
 import io.binnacle.apimachinery.codec.JsonReader;
-import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -25,8 +25,6 @@ import java.util.TreeMap;
 /// The Kubernetes version that each server of a store serves. A server registers its version before
 /// it serves an object. The entry outlives the server, because a server that seems to be down may
 /// only be cut off. Thread-safe.
-///
-/// Entries are trees instead of records, so that startup does not load Jackson.
 public final class ServerVersions {
   private static final String PREFIX = "/binnacle/kubernetes-servers/";
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(1);
@@ -35,6 +33,11 @@ public final class ServerVersions {
   private final String self;
   private final KubernetesRelease served;
   private volatile boolean isRegistered;
+
+  /// A server's entry.
+  ///
+  /// @param store the ID of the store in which the server wrote it
+  private record Registration(String store, Optional<String> version, ObjectValue notes) {}
 
   /// A server of the store.
   ///
@@ -94,13 +97,8 @@ public final class ServerVersions {
 
   /// Replaces the notes in this server's entry.
   public void annotate(ObjectValue notes) throws StorageException {
-    ObjectValue entry =
-        ObjectValue.builder()
-            .put("store", storeId())
-            .put("version", served.toString())
-            .put("notes", notes)
-            .build();
-    commit(new Change.Put(key(self), Bytes.wrap(JsonWriter.write(entry)), 0), Deadline.usual());
+    Registration entry = new Registration(storeId(), Optional.of(served.toString()), notes);
+    commit(new Change.Put(key(self), Bytes.wrap(Json.write(entry)), 0), Deadline.usual());
   }
 
   /// Deletes the entry of this server when it has stopped serving, since a server of a shared store
@@ -163,14 +161,15 @@ public final class ServerVersions {
     List<Server> servers = new ArrayList<>();
     KeyRange range = KeyRange.prefix(Bytes.utf8(PREFIX));
     for (Entry entry : storage.store().list(range, ListOptions.latest()).entries()) {
-      ObjectValue json = JsonReader.readStored(entry.value().unsafeArray());
-      if (json.hasTextAt(storeId(), "store")) {
+      Registration stored =
+          Json.readStored(JsonReader.readStored(entry.value().unsafeArray()), Registration.class);
+      if (stored.store().equals(storeId())) {
         servers.add(
             new Server(
                 entry.key().utf8().substring(PREFIX.length()),
-                json.text("version"),
+                stored.version(),
                 /* isRunning= */ false,
-                json.object("notes").orElse(ObjectValue.empty())));
+                stored.notes()));
       }
     }
     return servers;
