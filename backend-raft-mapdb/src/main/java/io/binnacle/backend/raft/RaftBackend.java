@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.backend.raft.peer.MemberDiagnostics;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
 import io.binnacle.backend.raft.peer.MemberIo;
 import io.binnacle.backend.raft.peer.MemberMeters;
@@ -173,27 +174,28 @@ final class RaftBackend implements StorageBackend {
       return StorageHealth.down(isClosed ? "the store is closed" : startupState);
     }
     RaftMember member = runningMember.get();
-    if (member.failure().isPresent()) {
-      return StorageHealth.down(member.failure().get());
+    MemberDiagnostics diagnostics = member.diagnostics();
+    if (diagnostics.failure().isPresent()) {
+      return StorageHealth.down(diagnostics.failure().get());
     }
     if (member.leader().isEmpty()) {
       // The only voter lacks a leader only until it has elected itself.
       String reason =
           network.isEmpty() || member.isOnlyVoter() ? STARTING : "there is no leader with a quorum";
       return StorageHealth.down(
-          member.snapshotProgress().or(member::whyNotFollowing).orElse(reason));
+          diagnostics.snapshotProgress().or(diagnostics::whyNotFollowing).orElse(reason));
     }
     // While a snapshot arrives, the member's commit index stands still, so its lag is zero.
-    Optional<String> obstacle = member.snapshotProgress().or(member::whyNotFollowing);
-    boolean caughtUp = member.hasCaughtUp() && obstacle.isEmpty();
+    Optional<String> obstacle = diagnostics.snapshotProgress().or(diagnostics::whyNotFollowing);
+    boolean caughtUp = diagnostics.hasCaughtUp() && obstacle.isEmpty();
     boolean readable = caughtUp;
     boolean writable = caughtUp;
     boolean leaderKnown = true;
     String problem =
         caughtUp
-            ? member.corruption().map(StorageProblem::message).orElse("")
+            ? diagnostics.corruption().map(StorageProblem::message).orElse("")
             : obstacle.orElse("this member has not caught up with the leader");
-    return new StorageHealth(readable, writable, leaderKnown, member.lag(), problem);
+    return new StorageHealth(readable, writable, leaderKnown, diagnostics.lag(), problem);
   }
 
   @Override
@@ -203,9 +205,9 @@ final class RaftBackend implements StorageBackend {
         .get()
         .ifPresent(
             member -> {
-              member.diskSpace().problem().ifPresent(problems::add);
-              problems.addAll(member.diskSpace().problemsOfVoters());
-              member.corruption().ifPresent(problems::add);
+              member.maintenance().diskSpace().problem().ifPresent(problems::add);
+              problems.addAll(member.maintenance().diskSpace().problemsOfVoters());
+              member.diagnostics().corruption().ifPresent(problems::add);
             });
     return List.copyOf(problems);
   }
@@ -235,7 +237,7 @@ final class RaftBackend implements StorageBackend {
   /// @throws StorageException when the store is not open, or this member has failed
   RaftMember member() throws StorageException {
     RaftMember member = running.get().orElseThrow(RevisionTimeline::closedException);
-    Optional<String> failure = member.failure();
+    Optional<String> failure = member.diagnostics().failure();
     if (failure.isPresent()) {
       throw new StorageException(StorageException.Code.CLOSED, failure.get());
     }

@@ -27,7 +27,9 @@ final class RaftLeases implements Leases {
   public Lease grant(Duration ttl) throws StorageException {
     Duration granted = LeaseTable.grantedTtl(ttl);
     Outcome outcome =
-        member.propose(id -> new Operation.GrantLease(id, granted.toMillis()), Deadline.usual());
+        member
+            .requests()
+            .propose(id -> new Operation.GrantLease(id, granted.toMillis()), Deadline.usual());
     if (outcome.orThrow() instanceof Outcome.LeaseGranted grantedLease) {
       return new Lease(grantedLease.leaseId(), granted, granted);
     }
@@ -36,19 +38,20 @@ final class RaftLeases implements Leases {
 
   @Override
   public Lease keepAlive(long id) throws StorageException {
-    return lease(id, member.renewLease(id));
+    return lease(id, member.requests().renewLease(id));
   }
 
   @Override
   public void revoke(long id) throws StorageException {
     member
+        .requests()
         .propose(operationId -> new Operation.RevokeLease(operationId, id), Deadline.usual())
         .orThrow();
   }
 
   @Override
   public Lease timeToLive(long id) throws StorageException {
-    return lease(id, member.leaseTimeToLive(id));
+    return lease(id, member.requests().leaseTimeToLive(id));
   }
 
   /// @param leaderAnswer the remaining time by the leader's clock; empty for an unknown lease
@@ -63,7 +66,7 @@ final class RaftLeases implements Leases {
   public List<Lease> list() throws StorageException {
     List<Lease> leases = new ArrayList<>();
     for (Map.Entry<Long, Long> lease : member.stateMachine().leaseTtls().entrySet()) {
-      Optional<Duration> remaining = member.leaseTimeToLive(lease.getKey());
+      Optional<Duration> remaining = member.requests().leaseTimeToLive(lease.getKey());
       if (remaining.isPresent()) {
         leases.add(new Lease(lease.getKey(), Duration.ofMillis(lease.getValue()), remaining.get()));
       }

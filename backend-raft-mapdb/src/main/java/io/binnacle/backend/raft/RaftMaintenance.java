@@ -45,6 +45,7 @@ final class RaftMaintenance implements Maintenance {
     if (revision > 0) {
       backend
           .member()
+          .requests()
           .propose(id -> new Operation.Compact(id, revision), Deadline.usual())
           .orThrow();
     }
@@ -58,7 +59,7 @@ final class RaftMaintenance implements Maintenance {
   @Override
   public long snapshot(OutputStream out) throws StorageException {
     RaftMember member = backend.member();
-    member.awaitAcknowledged(Deadline.usual());
+    member.requests().awaitAcknowledged(Deadline.usual());
     StoreRevision newest = member.stateMachine().timeline().newest();
     try {
       Backup.write(newest, member.stateMachine().leaseTtls(), out);
@@ -97,12 +98,15 @@ final class RaftMaintenance implements Maintenance {
 
   @Override
   public List<FileProblem> scrub() throws StorageException {
-    return backend.member().scrubber().scrub();
+    return backend.member().maintenance().scrubber().scrub();
   }
 
   @Override
   public List<FileProblem> fileProblems() {
-    return backend.runningMember().map(RaftMember::fileProblems).orElse(List.of());
+    return backend
+        .runningMember()
+        .map(member -> member.maintenance().fileProblems())
+        .orElse(List.of());
   }
 
   @Override
@@ -150,7 +154,7 @@ final class RaftMaintenance implements Maintenance {
         bytesOnDisk(),
         member.stateMachine().storageQuota().used(),
         member.stateMachine().storageQuota().limit(),
-        member.syncLatency(),
+        member.diagnostics().syncLatency(),
         commitLatencies.median());
   }
 
@@ -158,12 +162,12 @@ final class RaftMaintenance implements Maintenance {
   /// reclaimed.
   @Override
   public void defragment() throws StorageException {
-    backend.member().snapshot();
+    backend.member().maintenance().snapshot();
   }
 
   @Override
   public void purgeHistory() throws StorageException {
-    backend.member().purgeHistory();
+    backend.member().maintenance().purgeHistory();
   }
 
   @Override
@@ -178,7 +182,11 @@ final class RaftMaintenance implements Maintenance {
 
   @Override
   public void quota(long bytes) throws StorageException {
-    backend.member().propose(id -> new Operation.SetQuota(id, bytes), Deadline.usual()).orThrow();
+    backend
+        .member()
+        .requests()
+        .propose(id -> new Operation.SetQuota(id, bytes), Deadline.usual())
+        .orThrow();
   }
 
   @Override

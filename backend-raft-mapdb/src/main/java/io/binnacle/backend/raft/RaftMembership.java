@@ -42,7 +42,10 @@ final class RaftMembership implements Membership {
 
   @Override
   public Map<String, StorageProblem> memberProblems() {
-    return backend.runningMember().map(RaftMember::memberProblems).orElse(Map.of());
+    return backend
+        .runningMember()
+        .map(member -> member.diagnostics().memberProblems())
+        .orElse(Map.of());
   }
 
   /// Always fails: members of this store add themselves, since each one generates its own id.

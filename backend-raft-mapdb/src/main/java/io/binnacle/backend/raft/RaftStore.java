@@ -47,9 +47,11 @@ final class RaftStore extends TimelineStore {
   }
 
   private Outcome propose(Commit commit) throws StorageException {
-    try (DiskSpaceGuard.Reservation _ = backend.member().diskSpace().reserve(commit.changes())) {
+    try (DiskSpaceGuard.Reservation _ =
+        backend.member().maintenance().diskSpace().reserve(commit.changes())) {
       return backend
           .member()
+          .requests()
           .propose(
               id -> new Operation.Write(id, commit.conditions(), commit.changes()),
               commit.deadline());
@@ -68,7 +70,7 @@ final class RaftStore extends TimelineStore {
   public long revision(Consistency consistency) throws StorageException {
     RaftMember member = backend.member();
     if (consistency == Consistency.LINEARIZABLE) {
-      member.awaitAcknowledged(Deadline.usual());
+      member.requests().awaitAcknowledged(Deadline.usual());
     }
     return member.stateMachine().timeline().newest().number();
   }
@@ -77,7 +79,7 @@ final class RaftStore extends TimelineStore {
   protected StoreRevision requestedRevision(ReadOptions options) throws StorageException {
     RaftMember member = backend.member();
     if (options.consistency() == Consistency.LINEARIZABLE) {
-      member.awaitAcknowledged(options.deadline());
+      member.requests().awaitAcknowledged(options.deadline());
     }
     return member.stateMachine().timeline().at(options.atRevision());
   }

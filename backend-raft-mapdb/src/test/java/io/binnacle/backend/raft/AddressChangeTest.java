@@ -152,7 +152,7 @@ class AddressChangeTest {
   void allMembersMoveAndRestartFromSnapshotsWithTheOldAddresses() throws Exception {
     growToThree();
     for (String name : ALL) {
-      cluster.member(name).member().snapshot();
+      cluster.member(name).member().maintenance().snapshot();
       Cluster.await(
           () ->
               !LiveFiles.find(cluster.path(name), file -> file.toString().endsWith(".mapdb"))

@@ -171,7 +171,9 @@ class FullDiskTest {
       String small = String.valueOf(disk().getFileName());
       cluster.join(small, /* learner= */ false);
       leaveFree(24 << 20);
-      eventually(() -> leader.member().diskSpace().reports().shortages(12 << 20).size() == 1);
+      eventually(
+          () ->
+              leader.member().maintenance().diskSpace().reports().shortages(12 << 20).size() == 1);
 
       Bytes large = Bytes.wrap(new byte[400 << 10]);
       int keys = 100;

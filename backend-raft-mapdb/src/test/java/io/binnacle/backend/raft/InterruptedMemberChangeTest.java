@@ -113,7 +113,7 @@ class InterruptedMemberChangeTest {
   void aServerWithoutTheEndOfTheLogDoesNotVoteAndCanBeRemoved() throws Exception {
     begin(1);
     // The snapshot gives it all but a few entries.
-    cluster.member("a").member().purgeHistory();
+    cluster.member("a").member().maintenance().purgeHistory();
     ReplicationBarrier barrier = barrierAt(1);
     Future<?> join = threads.submit(() -> cluster.join("x", false));
     barrier.awaitRejections(60);
@@ -311,7 +311,7 @@ class InterruptedMemberChangeTest {
     if (change == Change.PROMOTE) {
       membership().promote("x");
     } else if (change == Change.REMOVE) {
-      cluster.member("a").member().awaitAcknowledged(Deadline.usual());
+      cluster.member("a").member().requests().awaitAcknowledged(Deadline.usual());
       if (voters().contains("x") || !membership().joining().isEmpty()) {
         membership().remove("x");
       }

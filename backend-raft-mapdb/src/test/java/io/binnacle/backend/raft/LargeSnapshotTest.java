@@ -162,7 +162,7 @@ class LargeSnapshotTest {
 
   /// Returns the size of the snapshot when there is one.
   private long snapshot(RaftBackend store) throws Exception {
-    store.member().snapshot();
+    store.member().maintenance().snapshot();
     long until = System.nanoTime() + SNAPSHOT_WITHIN.toNanos();
     while (System.nanoTime() < until) {
       Optional<Path> written = written();

@@ -175,7 +175,7 @@ class SnapshotTransferTest {
     Cluster.await(
         () -> {
           try {
-            first.member().snapshot();
+            first.member().maintenance().snapshot();
             return snapshots("a").stream().anyMatch(file -> index(file) >= applied);
           } catch (StorageException e) {
             throw new IllegalStateException(e);

@@ -202,7 +202,7 @@ class ValuesInFilesTest {
             .value();
     Cluster.await(
         () -> {
-          cluster.member("a").runningMember().orElseThrow().snapshot();
+          cluster.member("a").runningMember().orElseThrow().maintenance().snapshot();
           return !StoredValue.of(last).orElseThrow().isOnlyInHeap();
         });
   }

@@ -45,37 +45,34 @@ final class MemberLifecycle {
   /// @param peers the communication with the other members; empty for a single server without a
   ///   network
   MemberLifecycle(
-      MemberFiles files,
+      RaftCore core,
       MemberSettings settings,
-      RaftServer server,
-      RatisStateMachine stateMachine,
-      RaftStatus status,
       StateMachineListener listener,
-      ProposalBatcher batcher,
-      LeaseManager leases,
-      LeaderMonitor leaderMonitor,
-      RemovalDetector removal,
-      Scrubber scrubber,
-      LowDiskReclaimer lowDisk,
+      MemberRequests requests,
+      MemberMaintenance maintenance,
       CorruptionChecker corruption,
       SnapshotReceiver snapshots,
-      PeerConnections connections,
       Optional<PeerCommunication> peers) {
-    this.files = files;
+    this.files = core.files();
     this.settings = settings;
-    this.server = server;
-    this.stateMachine = stateMachine;
-    this.status = status;
+    this.server = core.server();
+    this.stateMachine = core.machine();
+    this.status = core.status();
     this.listener = listener;
-    this.batcher = batcher;
-    this.leases = leases;
-    this.leaderMonitor = leaderMonitor;
-    this.removal = removal;
-    this.scrubber = scrubber;
-    this.lowDisk = lowDisk;
+    this.batcher = requests.batcher();
+    this.leases = requests.leases();
+    this.leaderMonitor = requests.leaderMonitor();
+    this.removal =
+        new RemovalDetector(
+            status,
+            core.connections(),
+            () -> core.members().registry().members().keySet(),
+            core.failure()::reportStopped);
+    this.scrubber = maintenance.scrubber();
+    this.lowDisk = maintenance.lowDisk();
     this.corruption = corruption;
     this.snapshots = snapshots;
-    this.connections = connections;
+    this.connections = core.connections();
     this.peers = peers;
   }
 

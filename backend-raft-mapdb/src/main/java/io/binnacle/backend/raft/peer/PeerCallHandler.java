@@ -88,10 +88,6 @@ final class PeerCallHandler implements CallHandler {
     this.failure = failure;
   }
 
-  RaftCallHandler raft() {
-    return raft;
-  }
-
   @Override
   public void handle(String from, byte kind, byte[] body, Answer answer) {
     CallKind callKind = KINDS.get(kind);

@@ -43,7 +43,7 @@ final class Administrator {
     if (leader.isPresent() && !isBusy() && cluster.processes().size() < MAX_SERVERS) {
       if (random.nextInt(3) == 0) {
         // The new member then gets a snapshot instead of the whole log.
-        leader.get().snapshot();
+        leader.get().maintenance().snapshot();
       }
       cluster.join(leader.get().cluster(), /* learner= */ random.nextInt(4) == 0);
     }

@@ -64,6 +64,7 @@ final class Clients {
     try {
       Outcome outcome =
           member
+              .requests()
               .propose(
                   id -> new Operation.Write(id, List.of(), List.of(put)), Deadline.after(TIMEOUT))
               .orThrow();
@@ -85,7 +86,7 @@ final class Clients {
   boolean read(MemberProcess process, RaftMember member) {
     long before = finished.get();
     try {
-      member.awaitAcknowledged(Deadline.after(TIMEOUT));
+      member.requests().awaitAcknowledged(Deadline.after(TIMEOUT));
     } catch (StorageException e) {
       return false;
     }

@@ -165,7 +165,7 @@ final class Schedule {
       case 7, 8 -> cluster.network().repeatOldCall();
       case 9 -> {
         if (random.nextInt(3) == 0) {
-          process.member().ifPresent(RaftMember::snapshot);
+          process.member().ifPresent(member -> member.maintenance().snapshot());
         }
       }
       default -> requests.add(Thread.startVirtualThread(process::checkLog));

@@ -161,7 +161,8 @@ final class SimulatedCluster implements AutoCloseable {
         }
         server.id = process.id();
       }
-      if (process.hasStarted() && process.member().filter(RaftMember::hasCaughtUp).isPresent()) {
+      if (process.hasStarted()
+          && process.member().filter(member -> member.diagnostics().hasCaughtUp()).isPresent()) {
         server.isJoining = false;
         server.isDamaged = false;
       }

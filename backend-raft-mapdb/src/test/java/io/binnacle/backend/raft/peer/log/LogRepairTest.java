@@ -287,9 +287,10 @@ class LogRepairTest {
         byte[] value = new byte[SMALLEST_VALUE + random.nextInt(1000)];
         random.nextBytes(value);
         Change put = new Change.Put(Bytes.utf8("/key/" + i), Bytes.wrap(value), 0);
-        peer.propose(
-            id -> new Operation.Write(id, List.of(), List.of(put)),
-            Deadline.after(Duration.ofMinutes(1)));
+        peer.requests()
+            .propose(
+                id -> new Operation.Write(id, List.of(), List.of(put)),
+                Deadline.after(Duration.ofMinutes(1)));
       }
     } finally {
       peer.close();
