@@ -1,9 +1,7 @@
 package io.binnacle.observability.analysis.traffic;
 
 import io.binnacle.apimachinery.error.GoUnicode;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// One item of a report.
@@ -34,23 +32,13 @@ record Finding(Kind kind, String subject, boolean isProblem, String summary, Lis
 
   /// Combines two findings of one kind and subject.
   Finding merge(Finding other) {
-    if (kind == Kind.UNUSED) {
-      Set<String> alsoUnused = new HashSet<>(other.details);
-      return new Finding(
-          kind,
-          subject,
-          isProblem,
-          summary,
-          details.stream().filter(alsoUnused::contains).toList());
-    }
     return other.isProblem && !isProblem ? other : this;
   }
 
   Stream<String> lines() {
-    List<String> shown = kind == Kind.UNUSED ? UnusedPermissions.summarize(details) : details;
     return Stream.concat(
             Stream.of((isProblem ? "" : "note: ") + kind.label + ": " + summary),
-            shown.stream().map(line -> "  " + line))
+            details.stream().map(line -> "  " + line))
         .map(Finding::printable);
   }
 

@@ -2,6 +2,7 @@ package io.binnacle.observability.analysis.traffic;
 
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.observability.analysis.traffic.UnusedPermissions.Action;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
@@ -149,8 +150,9 @@ public final class TrafficAnalyzer implements AutoCloseable {
   private Findings allFindings() {
     Findings findings = findings();
     try {
-      for (Map.Entry<String, Set<String>> used : usedPermissions().entrySet()) {
-        UnusedPermissions.find(used.getKey(), used.getValue(), objects).ifPresent(findings::add);
+      for (Map.Entry<String, Set<Action>> used : usedPermissions().entrySet()) {
+        UnusedPermissions.find(used.getKey(), used.getValue(), objects)
+            .ifPresent(unused -> findings.addUnused(used.getKey(), unused));
       }
     } catch (SpiException unavailable) {
       // The RBAC API is disabled, or the server has failed. Only a note is lost.
@@ -158,7 +160,7 @@ public final class TrafficAnalyzer implements AutoCloseable {
     return findings;
   }
 
-  private synchronized Map<String, Set<String>> usedPermissions() {
+  private synchronized Map<String, Set<Action>> usedPermissions() {
     return permissions.usedByOperators();
   }
 

@@ -31,8 +31,18 @@ final class UnusedPermissions {
   private static final List<String> VERBS =
       List.of("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection");
 
-  /// Texts of the form `RESOURCE VERB`, by user.
-  private final Map<String, Set<String>> used = new HashMap<>();
+  /// A verb on a resource, in any namespace.
+  ///
+  /// @param resource a name such as `deployments.apps/scale`
+  record Action(String resource, String verb) {
+    /// No request has a wildcard, and only admission checks the subresource `finalizers`.
+    boolean isObservable() {
+      return !resource.contains("*") && !resource.endsWith("/finalizers");
+    }
+  }
+
+  /// By user.
+  private final Map<String, Set<Action>> used = new HashMap<>();
 
   private final Set<String> operators = new TreeSet<>();
 
@@ -43,10 +53,10 @@ final class UnusedPermissions {
     if (isOperator) {
       operators.add(request.user());
     }
-    Set<String> ofUser = used.computeIfAbsent(request.user(), _ -> new HashSet<>());
+    Set<Action> ofUser = used.computeIfAbsent(request.user(), _ -> new HashSet<>());
     if (ofUser.size() < MAX_PERMISSIONS) {
-      verbsOf(request)
-          .forEach(verb -> ofUser.add(request.withSubresource(request.resource()) + " " + verb));
+      String resource = request.withSubresource(request.resource());
+      verbsOf(request).forEach(verb -> ofUser.add(new Action(resource, verb)));
     }
   }
 
@@ -59,38 +69,28 @@ final class UnusedPermissions {
   }
 
   /// Returns a copy of the permissions that each operator has used.
-  Map<String, Set<String>> usedByOperators() {
+  Map<String, Set<Action>> usedByOperators() {
     return operators.stream()
         .collect(
             Collectors.toMap(
                 user -> user, user -> new HashSet<>(used.getOrDefault(user, Set.of()))));
   }
 
-  /// Returns a finding with a detail for each unused permission; empty if the user has no role.
-  static Optional<Finding> find(String user, Set<String> used, ObjectReader objects)
+  /// Returns what the user may do and has not done; empty if the user has no role.
+  static Optional<List<Action>> find(String user, Set<Action> used, ObjectReader objects)
       throws SpiException {
     List<PolicyRule> rules = rulesOf(user, objects);
-    List<String> unused =
+    List<Action> unused =
         rules.stream()
-            .flatMap(UnusedPermissions::permissions)
+            .flatMap(UnusedPermissions::actions)
             .limit(MAX_PERMISSIONS)
-            .filter(
-                each ->
-                    !used.contains(each) && !each.contains("*") && !each.contains("/finalizers "))
+            .filter(action -> action.isObservable() && !used.contains(action))
             .distinct()
             .toList();
-    return rules.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Finding(
-                Finding.Kind.UNUSED,
-                user,
-                /* isProblem= */ false,
-                user + " never used these in this run:",
-                unused));
+    return rules.isEmpty() ? Optional.empty() : Optional.of(unused);
   }
 
-  private static Stream<String> permissions(PolicyRule rule) {
+  private static Stream<Action> actions(PolicyRule rule) {
     List<String> verbs = VERBS.stream().filter(rule.verbs()::contains).toList();
     return verbs.isEmpty()
         ? Stream.empty()
@@ -100,7 +100,7 @@ final class UnusedPermissions {
                     rule.resources().stream()
                         .map(
                             resource -> ObservedRequest.cut(Permission.qualified(group, resource))))
-            .flatMap(resource -> verbs.stream().map(verb -> resource + " " + verb));
+            .flatMap(resource -> verbs.stream().map(verb -> new Action(resource, verb)));
   }
 
   private static List<PolicyRule> rulesOf(String user, ObjectReader objects) throws SpiException {
@@ -137,14 +137,20 @@ final class UnusedPermissions {
     return new GroupVersionResource(RBAC_GROUP, "v1", resource);
   }
 
+  static Finding note(String user, List<Action> unused) {
+    return new Finding(
+        Finding.Kind.UNUSED,
+        user,
+        /* isProblem= */ false,
+        user + " never used these in this run:",
+        summarize(unused));
+  }
+
   /// Returns a line for the resources that have the same unused verbs, the most verbs first.
-  static List<String> summarize(List<String> unused) {
+  private static List<String> summarize(List<Action> unused) {
     Map<String, List<String>> verbs = new TreeMap<>();
-    for (String permission : unused) {
-      int space = permission.lastIndexOf(' ');
-      verbs
-          .computeIfAbsent(permission.substring(0, space), _ -> new ArrayList<>())
-          .add(permission.substring(space + 1));
+    for (Action action : unused) {
+      verbs.computeIfAbsent(action.resource(), _ -> new ArrayList<>()).add(action.verb());
     }
     Map<List<String>, List<String>> resources = new LinkedHashMap<>();
     verbs.forEach(
