@@ -2,12 +2,12 @@ package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.schema.GoTime;
+import io.binnacle.apimachinery.schema.IllTypedException;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.spi.model.GroupVersionKind;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,14 +100,9 @@ record PodLogOptions(
       return Optional.empty();
     }
     try {
-      return Optional.of(DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(text, Instant::from));
-    } catch (DateTimeException malformed) {
-      throw ApiErrors.badRequest(
-          "parsing time "
-              + FieldError.quote(text)
-              + " as \"2006-01-02T15:04:05Z07:00\": cannot parse "
-              + FieldError.quote(text)
-              + " as \"2006\"");
+      return Optional.of(GoTime.parse(text, GoTime.Layout.SECONDS).time());
+    } catch (IllTypedException malformed) {
+      throw ApiErrors.badRequest(String.valueOf(malformed.getMessage()));
     }
   }
 }

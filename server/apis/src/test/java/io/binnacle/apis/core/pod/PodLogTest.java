@@ -38,4 +38,17 @@ class PodLogTest {
           .isEqualTo("pods \"none\" not found");
     }
   }
+
+  @Test
+  void sinceTimeIsParsedAsInKubernetes() throws Exception {
+    try (EngineFixture engine = new EngineFixture()) {
+      assertThat(engine.send("POST " + PODS, pod("waiting", "")).code()).isEqualTo(201);
+      String since = "GET " + PODS + "/waiting/log?sinceTime=";
+
+      assertThat(engine.send(since + "2001-01-01T00:00:00Z").code()).isEqualTo(204);
+      assertThat(engine.send(since + "2001-01-01T00:00Z").code()).isEqualTo(400);
+      assertThat(engine.send(since + "2001-13-01T00:00:00Z").text("message"))
+          .isEqualTo("parsing time \"2001-13-01T00:00:00Z\": month out of range");
+    }
+  }
 }
