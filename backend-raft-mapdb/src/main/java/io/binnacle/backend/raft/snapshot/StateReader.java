@@ -71,16 +71,14 @@ final class StateReader {
               + "; this release supports version "
               + SnapshotSection.VERSION);
     }
-    Head head =
-        new Head(
-            row.getLong(),
-            row.getLong(),
-            row.getLong(),
-            row.getLong(),
-            row.getLong(),
-            row.getLong());
+    long term = row.getLong();
+    long index = row.getLong();
+    long oldestRevision = row.getLong();
+    long compactedRevision = row.getLong();
+    long quota = row.getLong();
+    long lastLeaseId = row.getLong();
     table.advance();
-    return head;
+    return new Head(term, index, oldestRevision, compactedRevision, quota, lastLeaseId);
   }
 
   /// Reads everything after the head, and verifies it.
