@@ -37,13 +37,16 @@ class OfficialListsIT extends OfficialTest {
     assertThat(names).containsExactly("n0", "n1", "n2", "n3", "n4", "n5", "n6");
     // With a selector nobody knows how many more there are.
     assertThat(remaining).containsExactly(null, null, null);
-    assertThat(
-            core.listNamespacedConfigMap(namespace)
-                .limit(6)
-                .execute()
-                .getMetadata()
-                .getRemainingItemCount())
-        .isIn(1L, 2L);
+
+    // A controller may add kube-root-ca.crt at any time, but both pages have the same revision.
+    V1ConfigMapList first = core.listNamespacedConfigMap(namespace).limit(6).execute();
+    V1ConfigMapList rest =
+        core.listNamespacedConfigMap(namespace)
+            ._continue(first.getMetadata().getContinue())
+            .execute();
+    assertThat(names(rest.getItems())).endsWith("n6");
+    assertThat(first.getMetadata().getRemainingItemCount())
+        .isEqualTo((long) rest.getItems().size());
   }
 
   @Test
