@@ -23,24 +23,26 @@ record NamespaceLabelCheck(
   Verdict validate(AdmissionRequest request, AdmissionContext context) {
     Namespace namespace = object(request, Namespace.TYPE);
     PolicyLabels labels = PolicyLabels.of(namespace, defaultPolicy);
-    if (request.operation() == Operation.CREATE) {
-      return labels.errors().isEmpty()
-          ? new Verdict.Allowed(exemptionWarnings(namespace, labels.policy()))
-          : new Verdict.Denied(invalid(request, labels));
-    }
-    PolicyLabels old = PolicyLabels.of(oldObject(request, Namespace.TYPE), defaultPolicy);
+    Optional<PolicyLabels> old =
+        request.operation() == Operation.CREATE
+            ? Optional.empty()
+            : Optional.of(PolicyLabels.of(oldObject(request, Namespace.TYPE), defaultPolicy));
     // Errors that are stored already must not prevent other changes.
-    if (!labels.errors().isEmpty() && !labels.errors().equals(old.errors())) {
+    if (!labels.errors().isEmpty()
+        && !labels.errors().equals(old.map(PolicyLabels::errors).orElse(List.of()))) {
       return new Verdict.Denied(invalid(request, labels));
     }
-    if (!isStricter(labels.policy().enforce(), old.policy().enforce())) {
+    LevelVersion enforced = labels.policy().enforce();
+    if (old.isPresent() && !isStricter(enforced, old.get().policy().enforce())) {
       return Verdict.allowed();
     }
-    String name = namespace.name();
-    return new Verdict.Allowed(
-        exemptions.namespaces().contains(name)
-            ? exemptionWarnings(namespace, labels.policy())
-            : existingPods.warnings(name, labels.policy().enforce(), context.remainingTime()));
+    if (exemptions.namespaces().contains(namespace.name())) {
+      return new Verdict.Allowed(exemptionWarnings(namespace, labels.policy()));
+    }
+    return old.isEmpty()
+        ? Verdict.allowed()
+        : new Verdict.Allowed(
+            existingPods.warnings(namespace.name(), enforced, context.remainingTime()));
   }
 
   /// Whether a standard may forbid pods that the old one allows.
@@ -50,31 +52,24 @@ record NamespaceLabelCheck(
             || standard.level().compareTo(old.level()) > 0);
   }
 
-  /// Returns a warning if the Namespace has labels that have no effect, since it is exempt.
+  /// Returns a warning if an exempt Namespace has labels that would otherwise have an effect.
   private List<String> exemptionWarnings(Namespace namespace, NamespacePolicy policy) {
-    String name = namespace.name();
-    if (!exemptions.namespaces().contains(name)
-        || policy.isPrivileged()
-        || policy.isEquivalent(defaultPolicy)) {
+    if (policy.isPrivileged() || policy.isEquivalent(defaultPolicy)) {
       return List.of();
     }
     List<String> ignored =
-        Stream.of(
-                describe("enforce", policy.enforce(), namespace),
-                describe("audit", policy.audit(), namespace),
-                describe("warn", policy.warn(), namespace))
-            .flatMap(Optional::stream)
+        Stream.of(Mode.values())
+            .flatMap(mode -> describe(mode, policy.in(mode), namespace).stream())
             .toList();
     return List.of(
         "namespace \""
-            + name
+            + namespace.name()
             + "\" is exempt from Pod Security, and the policy ("
             + String.join(", ", ignored)
             + ") will be ignored");
   }
 
-  private static Optional<String> describe(
-      String mode, LevelVersion standard, Namespace namespace) {
+  private static Optional<String> describe(Mode mode, LevelVersion standard, Namespace namespace) {
     Map<String, String> labels = namespace.labels();
     String label = PolicyLabels.PREFIX + mode;
     return !standard.isPrivileged()

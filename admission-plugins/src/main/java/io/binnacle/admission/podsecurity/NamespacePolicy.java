@@ -7,6 +7,14 @@ package io.binnacle.admission.podsecurity;
 /// @param warn clients are warned of violations
 record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn) {
 
+  LevelVersion in(Mode mode) {
+    return switch (mode) {
+      case ENFORCE -> enforce;
+      case AUDIT -> audit;
+      case WARN -> warn;
+    };
+  }
+
   boolean isPrivileged() {
     return enforce.isPrivileged() && audit.isPrivileged() && warn.isPrivileged();
   }

@@ -4,6 +4,7 @@ import io.binnacle.admission.AdmissionErrors;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Verdict;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,51 +24,55 @@ final class PodEvaluation {
     this.metrics = metrics;
   }
 
-  /// @param enforces whether violations of the enforced level deny the request
   Verdict evaluate(
       PodTemplate pod,
       PolicyLabels labels,
       AdmissionRequest request,
       AdmissionContext context,
-      boolean enforces) {
+      PodSource source) {
     if (!labels.errors().isEmpty()) {
       metrics.countError(/* fatal= */ false, request);
       context.annotateAudit(ERROR, "Failed to parse policy: " + labels.describeErrors());
     }
     NamespacePolicy policy = labels.policy();
-    // The modes often have the same level, which is then evaluated once.
-    Map<LevelVersion, List<Violation>> violations = new HashMap<>();
-    boolean denied = false;
-    if (enforces) {
+    Map<Mode, String> violated = violatedModes(pod, policy, source.modes());
+    if (source.isEnforced()) {
       context.annotateAudit(ENFORCED, policy.enforce().toString());
-      denied = !violations(policy.enforce(), pod, violations).isEmpty();
-      metrics.countEvaluation(!denied, policy.enforce(), "enforce", request);
+      if (!violated.containsKey(Mode.ENFORCE)) {
+        metrics.countEvaluation(/* allowed= */ true, policy.enforce(), Mode.ENFORCE, request);
+      }
     }
-    if (!violations(policy.audit(), pod, violations).isEmpty()) {
-      context.annotateAudit(VIOLATIONS, describe("would violate", policy.audit(), violations));
-      metrics.countEvaluation(/* allowed= */ false, policy.audit(), "audit", request);
+    Verdict verdict = Verdict.allowed();
+    for (Map.Entry<Mode, String> violation : violated.entrySet()) {
+      Mode mode = violation.getKey();
+      String text = violation.getValue();
+      metrics.countEvaluation(/* allowed= */ false, policy.in(mode), mode, request);
+      switch (mode) {
+        case ENFORCE -> verdict = AdmissionErrors.deny(request, "violates " + text);
+        case AUDIT -> context.annotateAudit(VIOLATIONS, "would violate " + text);
+        case WARN -> verdict = new Verdict.Allowed(List.of("would violate " + text));
+      }
     }
-    if (denied) {
-      return AdmissionErrors.deny(request, describe("violates", policy.enforce(), violations));
-    }
-    if (violations(policy.warn(), pod, violations).isEmpty()) {
-      return Verdict.allowed();
-    }
-    metrics.countEvaluation(/* allowed= */ false, policy.warn(), "warn", request);
-    return new Verdict.Allowed(List.of(describe("would violate", policy.warn(), violations)));
+    return verdict;
   }
 
-  private List<Violation> violations(
-      LevelVersion standard, PodTemplate pod, Map<LevelVersion, List<Violation>> evaluated) {
-    return evaluated.computeIfAbsent(standard, _ -> standards.violations(standard, pod));
-  }
-
-  private static String describe(
-      String verb, LevelVersion standard, Map<LevelVersion, List<Violation>> evaluated) {
-    return verb
-        + " PodSecurity \""
-        + standard
-        + "\": "
-        + Violation.details(evaluated.getOrDefault(standard, List.of()));
+  /// Describes the violations in each mode that has some. A rejection replaces the warning.
+  private Map<Mode, String> violatedModes(
+      PodTemplate pod, NamespacePolicy policy, List<Mode> modes) {
+    // The modes often have the same level, which is then evaluated once.
+    Map<LevelVersion, List<Violation>> byStandard = new HashMap<>();
+    Map<Mode, String> violated = new EnumMap<>(Mode.class);
+    for (Mode mode : modes) {
+      LevelVersion standard = policy.in(mode);
+      List<Violation> violations =
+          byStandard.computeIfAbsent(standard, _ -> standards.violations(standard, pod));
+      if (!violations.isEmpty()) {
+        violated.put(mode, "PodSecurity \"" + standard + "\": " + Violation.details(violations));
+      }
+    }
+    if (violated.containsKey(Mode.ENFORCE)) {
+      violated.remove(Mode.WARN);
+    }
+    return violated;
   }
 }

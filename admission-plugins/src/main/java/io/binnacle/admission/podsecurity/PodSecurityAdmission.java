@@ -1,7 +1,6 @@
 package io.binnacle.admission.podsecurity;
 
-import static io.binnacle.admission.AdmissionRequests.object;
-import static io.binnacle.admission.AdmissionRequests.oldObject;
+import static io.binnacle.admission.AdmissionRequests.isCreateOrUpdate;
 
 import io.binnacle.admission.podsecurity.PodSecuritySettings.Exemptions;
 import io.binnacle.apimachinery.hash.HashTables;
@@ -19,34 +18,11 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Namespace;
 import io.binnacle.views.core.v1.Pod;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// The admission plugin PodSecurity: holds pods to the level of the Pod Security Standards that
 /// their namespace's labels name, and warns of controllers whose pods will be refused. Thread-safe.
 public final class PodSecurityAdmission implements ValidatingAdmission {
-  private static final String PODS = "pods";
-  private static final String NAMESPACES = "namespaces";
-
-  /// The subresources of pods that do not change what runs in them.
-  private static final Set<String> IGNORED_SUBRESOURCES =
-      Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
-
-  private static final String[] TEMPLATE = {"spec", "template"};
-
-  /// Where controllers have the template of their pods.
-  private static final Map<String, String[]> TEMPLATES =
-      Map.of(
-          "replicationcontrollers", TEMPLATE,
-          "podtemplates", new String[] {"template"},
-          "replicasets.apps", TEMPLATE,
-          "deployments.apps", TEMPLATE,
-          "statefulsets.apps", TEMPLATE,
-          "daemonsets.apps", TEMPLATE,
-          "jobs.batch", TEMPLATE,
-          "cronjobs.batch", new String[] {"spec", "jobTemplate", "spec", "template"});
-
   private final NamespacePolicy defaultPolicy;
   private final Exemptions exemptions;
   private final PodSecurityMetrics metrics;
@@ -73,37 +49,50 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
 
   @Override
   public boolean handles(Operation operation, GroupVersionResource resource, String subresource) {
-    if (operation != Operation.CREATE && operation != Operation.UPDATE) {
-      return false;
-    }
-    String name = resource.qualifiedResource();
-    return name.equals(PODS)
-        ? !IGNORED_SUBRESOURCES.contains(subresource)
-        : subresource.isEmpty() && (name.equals(NAMESPACES) || TEMPLATES.containsKey(name));
+    boolean isNamespace =
+        resource.qualifiedResource().equals("namespaces") && subresource.isEmpty();
+    return isCreateOrUpdate(operation)
+        && (isNamespace
+            || PodSource.of(resource)
+                .filter(each -> each.isChangedThrough(subresource))
+                .isPresent());
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    String resource = request.resource().qualifiedResource();
-    if (resource.equals(NAMESPACES)) {
-      return namespaces.validate(request, context);
-    }
-    Optional<String> exemption = exemption(request);
-    if (exemption.isPresent()) {
-      return exempt(exemption.get(), request, context);
-    }
-    return resource.equals(PODS)
-        ? validatePod(request, context)
-        : validateController(request, context);
+  public Verdict validate(AdmissionRequest request, AdmissionContext context) {
+    return PodSource.of(request.resource())
+        .map(source -> check(source, request, context))
+        .orElseGet(() -> namespaces.validate(request, context));
   }
 
-  private Optional<String> exemption(AdmissionRequest request) {
+  private Verdict check(PodSource source, AdmissionRequest request, AdmissionContext context) {
     if (exemptions.namespaces().contains(request.key().namespace())) {
-      return Optional.of("namespace");
+      return exempt("namespace", request, context);
     }
-    return exemptions.usernames().contains(request.user().name())
-        ? Optional.of("user")
-        : Optional.empty();
+    if (exemptions.usernames().contains(request.user().name())) {
+      return exempt("user", request, context);
+    }
+    PolicyLabels labels;
+    try {
+      Namespace namespace = Namespace.of(context.namespace().orElse(ObjectValue.empty()));
+      labels = PolicyLabels.of(namespace, defaultPolicy);
+    } catch (SpiException unreadable) {
+      return withoutPolicy(source, unreadable, request, context);
+    }
+    if (labels.allowAll(source.modes())) {
+      return unrestricted(source, request, context);
+    }
+    Optional<Pod> pod = source.podToCheck(request);
+    if (pod.isEmpty()) {
+      return Verdict.allowed();
+    }
+    return hasExemptRuntimeClass(pod.get())
+        ? exempt("runtimeClass", request, context)
+        : evaluation.evaluate(PodTemplate.of(pod.get()), labels, request, context, source);
+  }
+
+  private boolean hasExemptRuntimeClass(Pod pod) {
+    return pod.spec().runtimeClassName().filter(exemptions.runtimeClasses()::contains).isPresent();
   }
 
   private Verdict exempt(String reason, AdmissionRequest request, AdmissionContext context) {
@@ -112,74 +101,25 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
     return Verdict.allowed();
   }
 
-  private Verdict validatePod(AdmissionRequest request, AdmissionContext context) {
-    PolicyLabels labels;
-    try {
-      labels = labels(context);
-    } catch (SpiException e) {
-      metrics.countError(/* fatal= */ true, request);
-      return new Verdict.Denied(namespaceUnknown(request));
-    }
-    if (labels.errors().isEmpty() && labels.policy().isPrivileged()) {
+  private Verdict unrestricted(
+      PodSource source, AdmissionRequest request, AdmissionContext context) {
+    if (source.isEnforced()) {
       metrics.countPrivileged(request);
       context.annotateAudit(PodEvaluation.ENFORCED, LevelVersion.PRIVILEGED.toString());
-      return Verdict.allowed();
     }
-    Pod pod = object(request, Pod.TYPE);
-    if (request.operation() == Operation.UPDATE
-        && !PodUpdate.isSignificant(pod.spec(), oldObject(request, Pod.TYPE).spec())) {
-      return Verdict.allowed();
-    }
-    return evaluate(pod, labels, request, context, /* enforces= */ true);
+    return Verdict.allowed();
   }
 
-  /// Controllers are never refused: only the pods that they create are.
-  private Verdict validateController(AdmissionRequest request, AdmissionContext context) {
-    PolicyLabels labels;
-    try {
-      labels = labels(context);
-    } catch (SpiException e) {
-      metrics.countError(/* fatal= */ true, request);
-      context.annotateAudit(
-          PodEvaluation.ERROR,
-          "failed to lookup namespace \"" + request.key().namespace() + "\": " + e.getMessage());
-      return Verdict.allowed();
+  /// Rejects what the unknown policy might have rejected.
+  private Verdict withoutPolicy(
+      PodSource source, SpiException cause, AdmissionRequest request, AdmissionContext context) {
+    metrics.countError(/* fatal= */ true, request);
+    String failure = "failed to lookup namespace \"" + request.key().namespace() + "\"";
+    if (source.isEnforced()) {
+      return new Verdict.Denied(
+          Status.failure(500, "InternalError", "Internal error occurred: " + failure));
     }
-    NamespacePolicy policy = labels.policy();
-    if (labels.errors().isEmpty()
-        && policy.warn().isPrivileged()
-        && policy.audit().isPrivileged()) {
-      return Verdict.allowed();
-    }
-    String[] path = TEMPLATES.getOrDefault(request.resource().qualifiedResource(), TEMPLATE);
-    Optional<ObjectValue> template = request.object().flatMap(object -> object.object(path));
-    return template.isPresent()
-        ? evaluate(Pod.of(template.get()), labels, request, context, /* enforces= */ false)
-        : Verdict.allowed();
-  }
-
-  private Verdict evaluate(
-      Pod pod,
-      PolicyLabels labels,
-      AdmissionRequest request,
-      AdmissionContext context,
-      boolean enforces) {
-    if (pod.spec().runtimeClassName().filter(exemptions.runtimeClasses()::contains).isPresent()) {
-      return exempt("runtimeClass", request, context);
-    }
-    return evaluation.evaluate(PodTemplate.of(pod), labels, request, context, enforces);
-  }
-
-  private PolicyLabels labels(AdmissionContext context) throws SpiException {
-    return PolicyLabels.of(
-        Namespace.of(context.namespace().orElse(ObjectValue.empty())), defaultPolicy);
-  }
-
-  private static Status namespaceUnknown(AdmissionRequest request) {
-    String namespace = request.key().namespace();
-    return Status.failure(
-        500,
-        "InternalError",
-        "Internal error occurred: failed to lookup namespace \"" + namespace + "\"");
+    context.annotateAudit(PodEvaluation.ERROR, failure + ": " + cause.getMessage());
+    return Verdict.allowed();
   }
 }

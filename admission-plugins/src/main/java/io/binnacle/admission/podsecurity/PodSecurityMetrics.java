@@ -21,9 +21,9 @@ final class PodSecurityMetrics {
     this.served = served;
     this.meters = meters;
     this.privilegedCreates =
-        evaluations("allow", LevelVersion.PRIVILEGED, "enforce", "create", "pod", "");
+        evaluations("allow", LevelVersion.PRIVILEGED, Mode.ENFORCE, "create", "pod", "");
     this.privilegedUpdates =
-        evaluations("allow", LevelVersion.PRIVILEGED, "enforce", "update", "pod", "");
+        evaluations("allow", LevelVersion.PRIVILEGED, Mode.ENFORCE, "update", "pod", "");
     for (String resource : new String[] {"pod", "controller"}) {
       exemptions("create", resource, "");
       exemptions("update", resource, "");
@@ -33,7 +33,7 @@ final class PodSecurityMetrics {
   /// Counts a pod that needed no check, since the policy of its namespace allows everything.
   void countPrivileged(AdmissionRequest request) {
     if (!request.subresource().isEmpty()) {
-      countEvaluation(/* allowed= */ true, LevelVersion.PRIVILEGED, "enforce", request);
+      countEvaluation(/* allowed= */ true, LevelVersion.PRIVILEGED, Mode.ENFORCE, request);
     } else if (request.operation() == Operation.CREATE) {
       privilegedCreates.increment();
     } else {
@@ -41,9 +41,8 @@ final class PodSecurityMetrics {
     }
   }
 
-  /// @param mode `enforce`, `audit` or `warn`
   void countEvaluation(
-      boolean allowed, LevelVersion standard, String mode, AdmissionRequest request) {
+      boolean allowed, LevelVersion standard, Mode mode, AdmissionRequest request) {
     evaluations(
             allowed ? "allow" : "deny",
             standard,
@@ -77,7 +76,7 @@ final class PodSecurityMetrics {
   private Meters.Counter evaluations(
       String decision,
       LevelVersion standard,
-      String mode,
+      Mode mode,
       String operation,
       String resource,
       String subresource) {
@@ -90,7 +89,7 @@ final class PodSecurityMetrics {
         "policy_version",
         version(standard),
         "mode",
-        mode,
+        mode.toString(),
         "request_operation",
         operation,
         "resource",

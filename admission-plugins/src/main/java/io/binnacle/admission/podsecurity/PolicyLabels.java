@@ -45,6 +45,11 @@ record PolicyLabels(NamespacePolicy policy, List<InvalidLabel> errors) {
         : new PolicyLabels(defaults, List.of());
   }
 
+  /// Whether the labels are valid, and allow every pod in some modes.
+  boolean allowAll(List<Mode> modes) {
+    return errors.isEmpty() && modes.stream().allMatch(mode -> policy.in(mode).isPrivileged());
+  }
+
   /// Returns the errors as one text; several of them in brackets.
   String describeErrors() {
     return errors.size() == 1 ? errors.getFirst().toString() : errors.toString();

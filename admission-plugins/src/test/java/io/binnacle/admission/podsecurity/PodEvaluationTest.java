@@ -52,6 +52,10 @@ class PodEvaluationTest {
   }
 
   private Verdict evaluate(String labels, String spec) {
+    return evaluate(labels, spec, PodSource.POD);
+  }
+
+  private Verdict evaluate(String labels, String spec, PodSource source) {
     ObjectValue namespace = Notation.object("{metadata: {labels: " + labels + "}}");
     ObjectValue pod = Notation.object("{metadata: {name: p}, spec: " + spec + "}");
     KubernetesVersion served = KubernetesRelease.DEFAULT.defaults().version();
@@ -62,7 +66,7 @@ class PodEvaluationTest {
             PolicyLabels.of(Namespace.of(namespace), DEFAULTS),
             Requests.create(GroupVersionResource.core("pods"), pod),
             admission,
-            true);
+            source);
   }
 
   @Test
@@ -99,6 +103,30 @@ class PodEvaluationTest {
         .containsExactly(
             "pod_security_errors false create pod ",
             "pod_security_evaluations deny restricted latest enforce create pod ");
+  }
+
+  @Test
+  void aRejectedPodIsAuditedButGetsNoWarning() {
+    Verdict verdict =
+        evaluate(
+            "{%1$senforce: baseline, %1$saudit: baseline}".formatted(PREFIX), "{hostPID: true}");
+
+    assertThat(verdict).isInstanceOf(Verdict.Denied.class);
+    assertThat(counters.increments)
+        .containsExactly(
+            "pod_security_evaluations deny baseline latest enforce create pod ",
+            "pod_security_evaluations deny baseline latest audit create pod ");
+  }
+
+  @Test
+  void aTemplateOnlyGetsAWarning() {
+    Verdict verdict =
+        evaluate("{%senforce: baseline}".formatted(PREFIX), "{hostPID: true}", PodSource.WORKLOAD);
+
+    String warning =
+        "would violate PodSecurity \"baseline:latest\": host namespaces (hostPID=true)";
+    assertThat(verdict).isEqualTo(new Verdict.Allowed(List.of(warning)));
+    assertThat(admission.annotations).isEmpty();
   }
 
   @Test
