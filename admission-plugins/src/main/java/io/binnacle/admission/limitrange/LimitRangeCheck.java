@@ -13,7 +13,10 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// Checks requests and limits against one item of a LimitRange. The messages are upstream's, which
@@ -22,7 +25,10 @@ final class LimitRangeCheck {
   private final LimitRangeItem item;
   private final List<String> errors;
 
-  LimitRangeCheck(LimitRangeItem item, List<String> errors) {
+  /// @param noun `request` or `limit`
+  private record Amounts(String noun, ResourceList values) {}
+
+  private LimitRangeCheck(LimitRangeItem item, List<String> errors) {
     this.item = item;
     this.errors = errors;
   }
@@ -52,61 +58,47 @@ final class LimitRangeCheck {
     List<String> errors = new ArrayList<>();
     for (LimitRangeItem item : range.spec().limits()) {
       if (item.type().equals("PersistentVolumeClaim")) {
-        LimitRangeCheck check = new LimitRangeCheck(item, errors);
-        check.checkMinimum(requests, ResourceList.none());
-        check.checkRequestMaximum(requests);
+        new LimitRangeCheck(item, errors).checkBounds(List.of(new Amounts("request", requests)));
       }
     }
     return errors;
   }
 
   private void check(ResourceList requests, ResourceList limits) {
-    checkMinimum(requests, limits);
-    checkMaximum(requests, limits);
+    checkBounds(List.of(new Amounts("request", requests), new Amounts("limit", limits)));
     checkRatio(requests, limits);
   }
 
-  private void checkMinimum(ResourceList requests, ResourceList limits) {
-    new TreeMap<>(item.min())
-        .forEach(
-            (name, min) -> {
-              String error = "minimum " + name + " usage per " + item.type() + " is " + min;
-              if (!requests.has(name)) {
-                errors.add(error + ".  No request is specified");
-              } else if (requests.quantity(name).compareTo(min) < 0) {
-                errors.add(error + ", but request is " + requests.quantity(name));
-              } else if (limits.has(name) && limits.quantity(name).compareTo(min) < 0) {
-                errors.add(error + ", but limit is " + limits.quantity(name));
-              }
-            });
+  /// All amounts must be within the bounds, and the one that is nearest to a bound must be set.
+  ///
+  /// @param ascending the amounts, from the one that is meant to be the lowest
+  private void checkBounds(List<Amounts> ascending) {
+    checkBound("minimum", item.min(), ascending, order -> order < 0);
+    checkBound("maximum", item.max(), ascending.reversed(), order -> order > 0);
   }
 
-  private void checkMaximum(ResourceList requests, ResourceList limits) {
-    new TreeMap<>(item.max())
-        .forEach(
-            (name, max) -> {
-              String error = "maximum " + name + " usage per " + item.type() + " is " + max;
-              if (!limits.has(name)) {
-                errors.add(error + ".  No limit is specified");
-              } else if (limits.quantity(name).compareTo(max) > 0) {
-                errors.add(error + ", but limit is " + limits.quantity(name));
-              } else if (requests.has(name) && requests.quantity(name).compareTo(max) > 0) {
-                errors.add(error + ", but request is " + requests.quantity(name));
-              }
-            });
-  }
-
-  private void checkRequestMaximum(ResourceList requests) {
-    new TreeMap<>(item.max())
-        .forEach(
-            (name, max) -> {
-              String error = "maximum " + name + " usage per " + item.type() + " is " + max;
-              if (!requests.has(name)) {
-                errors.add(error + ".  No request is specified");
-              } else if (requests.quantity(name).compareTo(max) > 0) {
-                errors.add(error + ", but request is " + requests.quantity(name));
-              }
-            });
+  /// @param isBeyond tests the result of comparing an amount with its bound
+  private void checkBound(
+      String noun,
+      Map<String, Quantity> bounds,
+      List<Amounts> nearestFirst,
+      IntPredicate isBeyond) {
+    Amounts nearest = nearestFirst.getFirst();
+    for (Map.Entry<String, Quantity> entry : new TreeMap<>(bounds).entrySet()) {
+      String name = entry.getKey();
+      Quantity bound = entry.getValue();
+      Optional<String> violation =
+          nearest.values().has(name)
+              ? nearestFirst.stream()
+                  .filter(each -> each.values().has(name))
+                  .filter(each -> isBeyond.test(each.values().quantity(name).compareTo(bound)))
+                  .findFirst()
+                  .map(each -> ", but " + each.noun() + " is " + each.values().quantity(name))
+              : Optional.of(".  No " + nearest.noun() + " is specified");
+      violation.ifPresent(
+          text ->
+              errors.add(noun + " " + name + " usage per " + item.type() + " is " + bound + text));
+    }
   }
 
   private void checkRatio(ResourceList requests, ResourceList limits) {
