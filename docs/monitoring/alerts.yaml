@@ -183,7 +183,7 @@ groups:
           summary: "The clocks of the servers differ by {{ $value | humanizeDuration }}"
           action: "Run binnacle doctor to see which clock is wrong, and synchronize it with NTP."
       - alert: ServersDiffer
-        expr: max by (job, check) (binnacle_doctor_findings{check=~"settings|plugins|encryption-keys|versions"}) > 0
+        expr: max by (job, check) (binnacle_doctor_findings{check=~"settings|plugins|encryption-keys|versions|server-list|cluster-secret"}) > 0
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -196,6 +196,13 @@ groups:
         annotations:
           summary: "A shared key is damaged, or differs between the servers"
           action: "Run binnacle doctor before you restart any server. See docs/operations/recovery.md#if-a-key-is-lost."
+      - alert: SplitBrain
+        expr: max by (job) (binnacle_doctor_findings{check="split-brain"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The servers are two clusters"
+          action: "Run binnacle doctor. See docs/operations/recovery.md#if-the-servers-are-two-clusters."
       - alert: MemberUnhealthy
         expr: max by (job, check) (binnacle_doctor_findings{check=~"member|lag"}) > 0
         for: 5m

@@ -1,5 +1,6 @@
 package io.binnacle.distribution.jar;
 
+import io.binnacle.files.DurableFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
@@ -17,7 +18,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class ListedCluster implements AutoCloseable {
     this.flags = List.of(flags);
     this.probes =
         HttpClient.newBuilder().sslContext(ClientTls.unverifiedContext(Optional.empty())).build();
-    Files.writeString(secretFile(), newSecret());
+    DurableFile.writePrivate(secretFile(), newSecret());
     for (String name : List.of("a", "b", "c")) {
       add(name);
     }
@@ -75,8 +75,11 @@ final class ListedCluster implements AutoCloseable {
     final Path data;
     final URI url;
     final Forwarder listedAddress;
-    private final int peerPort = ReservedPorts.next();
+    final int peerPort = ReservedPorts.next();
     private Optional<JarProcess> process = Optional.empty();
+
+    /// Its `--servers`, unless that has all servers.
+    Optional<List<Server>> listed = Optional.empty();
 
     private Server(String name) throws IOException {
       this.name = name;
@@ -91,13 +94,15 @@ final class ListedCluster implements AutoCloseable {
       words.addAll(List.of("--secure-port=" + url.getPort(), "--peer-port=" + peerPort));
       words.addAll(
           more.length == 0 ? List.of("--cluster-secret-file=" + secretFile()) : List.of(more));
-      servers.forEach(
-          each ->
-              words.add(
-                  "--servers="
-                      + each.name
-                      + "="
-                      + URI.create(each.listedAddress.address()).getAuthority()));
+      listed
+          .orElse(servers)
+          .forEach(
+              each ->
+                  words.add(
+                      "--servers="
+                          + each.name
+                          + "="
+                          + URI.create(each.listedAddress.address()).getAuthority()));
       words.addAll(flags);
       processes.add(
           JarProcess.start(

@@ -88,7 +88,16 @@ final class ApiListener implements AutoCloseable {
     }
   }
 
-  /// The URL where the server listens; before it listens, the one in its objects.
+  /// The URL where the server listens; before it listens, the one in its objects. [URI#getPort]
+  /// fails for a host name with an underscore.
+  int port() {
+    HttpServer listening = http;
+    if (listening != null) {
+      return listening.address().getPort();
+    }
+    return settings.port() == 0 ? DEFAULT_PORT : settings.port();
+  }
+
   URI address() {
     return address;
   }

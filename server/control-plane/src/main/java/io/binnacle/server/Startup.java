@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.apis.token.ExternalSigner;
+import io.binnacle.cluster.formation.FencedBackend;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.rotation.RotationParticipant;
@@ -15,6 +16,7 @@ import io.binnacle.server.doctor.StoredObjectChecks;
 import io.binnacle.server.encryption.ConfiguredEncryption;
 import io.binnacle.server.extension.ControllerChecks;
 import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.formation.ServerFormation;
 import io.binnacle.server.lifecycle.Gate;
 import io.binnacle.server.lifecycle.PostStartHook;
 import io.binnacle.server.lifecycle.ShutdownStage;
@@ -43,6 +45,7 @@ import io.binnacle.server.storage.StoreLoader;
 import io.binnacle.server.storage.StoreMaintenance;
 import io.binnacle.server.storage.StoreOnlyData;
 import io.binnacle.server.storage.StoreServices;
+import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
@@ -153,6 +156,13 @@ final class Startup {
       // Listen first: a server whose port is in use must not become a member.
       var _ = listening.await();
     }
+    if (options.peers().isPresent() && (store.existed() || joins())) {
+      // Before the quorum, so that `status` and `doctor` can tell what the server waits for.
+      keys.writeAdminKubeconfig(options, listening.await().address());
+    }
+    store
+        .formation()
+        .ifPresent(own -> runtime.background().start("cluster-monitor", own.monitor()::run));
     Frontend frontend;
     StoreServices services;
     Optional<OpenStore> open = Optional.empty();
@@ -224,6 +234,10 @@ final class Startup {
             rotation -> rotation.start(runtime.background(), runtime.fileWatcher(), caPublisher));
   }
 
+  private boolean joins() {
+    return options.peers().filter(self -> self.entrance() instanceof Entrance.Join).isPresent();
+  }
+
   /// Creates the store and the parts around it, and starts none of them.
   private StorageComponents createStore(Extensions extensions) throws SpiException {
     Optional<EtcdEndpointLifecycle> etcd = origin.openEtcdEndpoint(options, runtime);
@@ -239,6 +253,15 @@ final class Startup {
             origin.createStore(options, extensions),
             runtime.metrics().meters("storage"),
             System::nanoTime);
+    Optional<ServerFormation> formation = Optional.empty();
+    // Servers that share a database are one cluster anyway.
+    if (options.formation().isPresent() && backend.membership().isPresent()) {
+      formation =
+          Optional.of(
+              new ServerFormation(
+                  options, backend, OfflineStore.directory(options.dataDirectory()), existed));
+      backend = new FencedBackend(backend, formation.get().monitor()::fence);
+    }
     StorageBackend observed = runtime.environment().storage().apply(backend);
     return new StorageComponents(
         backend,
@@ -250,6 +273,7 @@ final class Startup {
         origin.ownsKeys()
             ? Optional.of(new ServerRotation(backend, options.dataDirectory(), runtime.time()))
             : Optional.empty(),
+        formation,
         etcd);
   }
 
@@ -262,7 +286,7 @@ final class Startup {
             administration::current,
             openStore::current,
             new StartupErrors(store.observed(), System::nanoTime),
-            store.formationEndpoint(options));
+            store.formation().map(ServerFormation::endpoint));
     ApiListener listener = new ApiListener(options, runtime, keys, extensions);
     closeAt(ShutdownStage.BEFORE_DELAY, listener::announceShutdown);
     closeAt(ShutdownStage.LISTENER, listener);
@@ -281,7 +305,9 @@ final class Startup {
 
   /// Stops a server whose keys or release do not fit the started store.
   private void checkStore(StorageComponents store) throws SpiException, InterruptedException {
-    StorageBackend backend = store.backend();
+    // `doctor` works only after these checks, and must explain a fence.
+    StorageBackend backend =
+        store.backend() instanceof FencedBackend fenced ? fenced.backend() : store.backend();
     Path data = options.dataDirectory();
     SharedStoreCa.enforce(backend, data, store.existed(), runtime.background());
     if (!options.isStoreOnly()) {
@@ -352,7 +378,7 @@ final class Startup {
       Frontend frontend)
       throws SpiException, InterruptedException {
     ServerBootstrap bootstrap =
-        new ServerBootstrap(options, runtime, api, extensions, open, frontend.address().getPort());
+        new ServerBootstrap(options, runtime, api, extensions, open, frontend.listener().port());
     origin.createSystemObjects(bootstrap);
     startEtcdEndpoint(store);
     bootstrap.startKernelControllers();

@@ -60,15 +60,24 @@ public final class Configuration {
     if (configuration.isSet(Setting.ETCD_STORE.servers) && !configuration.isSet(Setting.STORE)) {
       values.put(Setting.STORE, new SettingValue(EtcdStoreSettings.STORE, SettingValue.DEFAULT));
     }
-    if (configuration.isSet(Setting.SERVERS)) {
-      String origin = configuration.sourceOf(Setting.SERVERS);
-      for (Map.Entry<Setting<?>, String> derived : ServerList.defaults(configuration).entrySet()) {
-        if (!configuration.isSet(derived.getKey())) {
-          values.put(derived.getKey(), new SettingValue(derived.getValue(), origin));
-        }
-      }
+    return configuration.withOwnServer();
+  }
+
+  /// Adds the settings that this machine's item of `--servers` implies. Its item is found by the
+  /// machine's name and addresses, which may appear late in a boot.
+  public Configuration withOwnServer() {
+    if (!isSet(Setting.SERVERS)) {
+      return this;
     }
-    return new Configuration(values, file);
+    Map<Setting<?>, SettingValue> all = new TreeMap<>(values);
+    ServerList.defaults(this)
+        .forEach(
+            (setting, text) -> {
+              if (!isSet(setting)) {
+                all.put(setting, new SettingValue(text, sourceOf(Setting.SERVERS)));
+              }
+            });
+    return new Configuration(all, file);
   }
 
   private static SettingValue effectiveValue(

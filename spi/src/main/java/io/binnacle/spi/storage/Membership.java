@@ -1,5 +1,6 @@
 package io.binnacle.spi.storage;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,11 @@ import java.util.Optional;
 /// }
 /// ```
 public interface Membership {
+  /// How long a member must have been silent before a server of its name at another address takes
+  /// its place without being asked to. A restart takes less.
+  ///
+  /// @since 1.7
+  Duration REPLACEMENT_DELAY = Duration.ofMinutes(5);
 
   /// Returns the permanent id of the cluster, which distinguishes it from every other one. A node
   /// needs it to join.
@@ -48,8 +54,8 @@ public interface Membership {
 
   /// Makes a voter of a learner that has caught up; does nothing to a voter.
   ///
-  /// @throws StorageException `MEMBER` when there is no such member, it has not caught up, or the
-  ///   promotion would cost the quorum
+  /// @throws StorageException `MEMBER` when there is no such member, it has not caught up, or a
+  ///   voter is down
   void promote(String id) throws StorageException;
 
   /// Removes a member permanently: it stops, and cannot rejoin with its old directory.

@@ -1,5 +1,6 @@
 package io.binnacle.testing;
 
+import java.io.File;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
@@ -61,6 +62,32 @@ public final class SourcePatch {
       throw new AssertionError("javac: " + printed);
     }
     return classes;
+  }
+
+  /**
+   * Plants a bug, and runs the {@code main} of its enum in a new JVM, with its name and a seed.
+   * Fails unless that exits with 0, and prints the lines that begin with the name.
+   */
+  public static void requireFound(Enum<?> bug, long seed, Path directory)
+      throws IOException, InterruptedException {
+    String classPath = System.getProperty("java.class.path");
+    Process search =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                of(bug).compile(directory, classPath) + File.pathSeparator + classPath,
+                bug.getDeclaringClass().getName(),
+                bug.name(),
+                Long.toString(seed))
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(search.getInputStream().readAllBytes(), UTF_8);
+    if (search.waitFor() != 0) {
+      throw new AssertionError(output);
+    }
+    output.lines().filter(line -> line.startsWith(bug.name())).forEach(System.out::println);
   }
 
   private Path source() {

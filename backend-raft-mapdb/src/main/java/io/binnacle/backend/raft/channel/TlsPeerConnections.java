@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.channel;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -88,6 +90,9 @@ public final class TlsPeerConnections implements PeerConnections {
 
     private @Nullable String failure;
 
+    /// The reasons since the last connection. Several can alternate.
+    private final Set<String> logged = new HashSet<>();
+
     Link(Target target) {
       this.target = target;
     }
@@ -110,6 +115,7 @@ public final class TlsPeerConnections implements PeerConnections {
         if (failure != null) {
           LOG.atInfo().addKeyValue("member", target.member()).log("reconnected to a member");
           failure = null;
+          logged.clear();
         }
         current = opened;
         if (closed) {
@@ -177,7 +183,7 @@ public final class TlsPeerConnections implements PeerConnections {
     private void recordFailure(String address, IOException e) {
       failedAt = System.nanoTime();
       String reason = String.valueOf(e.getMessage());
-      if (!reason.equals(failure)) {
+      if (logged.add(reason)) {
         LOG.atWarn()
             .addKeyValue("member", target.member())
             .addKeyValue("address", address)

@@ -1,14 +1,11 @@
 package io.binnacle.backend.raft.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.binnacle.testing.SourcePatch;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
-import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,24 +31,6 @@ class PlantedRaftBugTest {
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("selectedBugs")
   void theSearchFindsTheBug(PlantedRaftBug bug, @TempDir Path directory) throws Exception {
-    String classPath = System.getProperty("java.class.path");
-    Path planted = SourcePatch.of(bug).compile(directory, classPath);
-
-    Process search =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                planted + File.pathSeparator + classPath,
-                PlantedRaftBug.class.getName(),
-                bug.name(),
-                Long.toString(TestRun.current().seed(getClass())))
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(search.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assertThat(search.waitFor()).as(output).isZero();
-    output.lines().filter(line -> line.startsWith(bug.name())).forEach(IO::println);
+    SourcePatch.requireFound(bug, TestRun.current().seed(getClass()), directory);
   }
 }

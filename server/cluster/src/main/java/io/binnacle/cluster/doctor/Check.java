@@ -34,7 +34,11 @@ public enum Check {
   NAMESPACE,
   EGRESS,
   SIMULATION,
-  RELOAD;
+  RELOAD,
+  SPLIT_BRAIN,
+  SERVER_LIST,
+  CLUSTER_SECRET,
+  REPLACEMENT;
 
   /// The name in JSON and in metrics, such as `clock-skew`.
   public String id() {

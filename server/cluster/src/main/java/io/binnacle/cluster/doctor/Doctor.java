@@ -40,12 +40,18 @@ public final class Doctor {
 
   public PathHandler routes() {
     return new Router(
-        Route.get(PATH, _ -> JsonResponse.of(examine().diagnosis())),
+        Route.get(PATH, _ -> JsonResponse.of(diagnose())),
         Route.post(PATH, _ -> JsonResponse.of(surveyAndDiagnose())));
+  }
+
+  /// Returns the findings from the servers' last reports.
+  public Diagnosis diagnose() {
+    return examine().diagnosis();
   }
 
   Diagnosis surveyAndDiagnose() {
     List<Finding> findings = new ArrayList<>();
+    local.refresh();
     if (storage.health().writable()) {
       try {
         var _ = survey.run();
@@ -60,7 +66,7 @@ public final class Doctor {
                 .onServer(self));
       }
     }
-    return examine().diagnosis().with(findings);
+    return diagnose().with(findings);
   }
 
   Examination examine() {
@@ -72,7 +78,7 @@ public final class Doctor {
     boolean isComplete = health.readable();
     Map<String, SharedSettings> settings = new TreeMap<>(Map.of(self, local.settings()));
     try {
-      roster = Roster.of(storage, self);
+      roster = Roster.of(storage, self).explainedBy(local.memberProblems());
       if (roster.hasOthers()) {
         ReportStore store = new ReportStore(storage.store());
         SurveyResult last = store.result();
@@ -89,8 +95,15 @@ public final class Doctor {
     findings.addAll(
         SettingDifferences.of(
             kubernetes.map(served -> served.comparable(settings)).orElse(settings)));
+    // A fenced store fails only because of the other cluster, which has its own finding.
+    boolean isSplit =
+        findings.stream().anyMatch(each -> each.check().equals(Check.SPLIT_BRAIN.id()));
     findings.addAll(
-        StoreChecks.of(health, storage.problems(), roster, storage.membership().isPresent()));
+        StoreChecks.of(
+            isSplit && health.leader() ? StorageHealth.serving() : health,
+            storage.problems(),
+            roster,
+            storage.membership().isPresent()));
     return new Examination(
         roster, new Diagnosis(List.copyOf(roster.all()), findings, kubernetes), clocks, isComplete);
   }
@@ -136,9 +149,9 @@ public final class Doctor {
         .warning(
             "server "
                 + server
-                + " does not report, so its clock, settings and resources are unknown: it runs"
-                + " release 0.2.0 or earlier, is starting, is overloaded, or cannot write to the store",
-            "upgrade that server, or run \"binnacle doctor\" there")
+                + " does not report, so its clock, settings and resources are unknown: it is"
+                + " starting, is overloaded, or cannot write to the store",
+            "run \"binnacle doctor\" on that server")
         .onServer(server);
   }
 

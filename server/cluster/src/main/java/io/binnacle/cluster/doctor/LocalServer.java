@@ -1,5 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import java.util.Map;
+import io.binnacle.spi.storage.StorageProblem;
 import java.util.List;
 
 /// What a server knows about itself. Thread-safe; no method needs a quorum.
@@ -12,4 +14,12 @@ public interface LocalServer {
 
   /// Returns the problems of API objects, which all servers see alike.
   List<Finding> objectFindings();
+
+  /// Returns why members that the store cannot reach are out, by their names.
+  default Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  /// Repeats the checks whose results are cached.
+  default void refresh() {}
 }

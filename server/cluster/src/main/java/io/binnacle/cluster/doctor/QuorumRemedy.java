@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import java.util.Set;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageProblem;
 import java.util.ArrayList;
@@ -9,7 +10,10 @@ import java.util.Map;
 /// Chooses the remedy for a lost quorum. Starting a member that has lost data cannot restore it.
 ///
 /// @param problems why members are out, by their names
-record QuorumRemedy(Map<String, StorageProblem> problems) {
+public record QuorumRemedy(Map<String, StorageProblem> problems) {
+  /// The ID of the problem of a member whose server runs on an empty or a foreign data directory.
+  public static final String OTHER_DIRECTORY = "other-directory";
+
   private static final String LAST_RESORT =
       "use \"binnacle recover\" only if a majority has lost its data";
   private static final String START_MEMBERS =
@@ -29,8 +33,9 @@ record QuorumRemedy(Map<String, StorageProblem> problems) {
             .map(Member::id)
             .toList();
     if (intact.size() < needed) {
-      return "too few voters have intact data for a quorum; stop all servers, run \"binnacle recover\" on %s, and join the others again"
-          .formatted(String.join(" or ", intact));
+      return restoreDirectories()
+          + "too few voters have intact data for a quorum; stop all servers, run \"binnacle recover\" on %s, and join the others again"
+              .formatted(String.join(" or ", intact));
     }
     List<String> silent = out.stream().filter(name -> !problems.containsKey(name)).toList();
     if (silent.size() == out.size()) {
@@ -44,7 +49,7 @@ record QuorumRemedy(Map<String, StorageProblem> problems) {
         steps.add("fix the problem that " + name + " has reported");
       }
     }
-    return String.join("; ", steps) + "; " + LAST_RESORT;
+    return restoreDirectories() + String.join("; ", steps) + "; " + LAST_RESORT;
   }
 
   /// For a member that has not read the list of the voters yet.
@@ -52,12 +57,28 @@ record QuorumRemedy(Map<String, StorageProblem> problems) {
     List<String> lost = problems.keySet().stream().filter(this::hasLostData).sorted().toList();
     return lost.isEmpty()
         ? START_MEMBERS
-        : "a quorum must form without %s, so start all other members; if they are too few, stop all servers and run \"binnacle recover\" on an intact one"
-            .formatted(String.join(" and ", lost));
+        : restoreDirectories()
+            + "a quorum must form without %s, so start all other members; if they are too few, stop all servers and run \"binnacle recover\" on an intact one"
+                .formatted(String.join(" and ", lost));
   }
 
   private boolean hasLostData(String name) {
     StorageProblem problem = problems.get(name);
-    return problem != null && problem.id().equals(StorageProblem.LOST_DATA);
+    return problem != null
+        && Set.of(StorageProblem.LOST_DATA, OTHER_DIRECTORY).contains(problem.id());
+  }
+
+  /// A mount can hide a member's data, which then is not lost.
+  private String restoreDirectories() {
+    List<String> names =
+        problems.entrySet().stream()
+            .filter(problem -> problem.getValue().id().equals(OTHER_DIRECTORY))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "start %s on the data directories that they last used in this cluster, mounting or unmounting a volume if necessary; if those are lost, "
+            .formatted(String.join(" and ", names));
   }
 }

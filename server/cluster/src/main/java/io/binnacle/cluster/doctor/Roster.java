@@ -1,5 +1,6 @@
 package io.binnacle.cluster.doctor;
 
+import java.util.TreeMap;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -47,6 +48,16 @@ record Roster(
 
   static Roster alone(String self) {
     return new Roster(self, List.of(), Set.of(self));
+  }
+
+  /// Adds what the server has found out about members that are not reachable.
+  Roster explainedBy(Map<String, StorageProblem> more) {
+    Map<String, StorageProblem> merged = new TreeMap<>(problems);
+    merged.putAll(more);
+    members.stream()
+        .filter(member -> member.reachable() && !problems.containsKey(member.id()))
+        .forEach(member -> merged.remove(member.id()));
+    return new Roster(self, members, all, joining, merged);
   }
 
   boolean hasOthers() {

@@ -12,7 +12,7 @@ import java.util.Set;
 /// Requests a new report from every server, and measures their clocks: a server reads its clock
 /// after the request was sent and before its report arrives. Thread-safe.
 public final class Survey {
-  /// How long to wait for servers that are running. Those of release 0.2.0 never report.
+  /// How long to wait for servers that are running.
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

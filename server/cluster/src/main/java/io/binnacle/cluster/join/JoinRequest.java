@@ -24,9 +24,8 @@ record JoinRequest(
     boolean storeOnly,
     List<String> features) {
   private static final Pattern ADDRESS =
-      Pattern.compile("([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
+      Pattern.compile("([a-zA-Z0-9_.-]+|\\[[0-9a-fA-F:.]+]):[1-9][0-9]{0,4}");
 
-  /// Reads a tree, because the joining server would wait for Jackson to load.
   static JoinRequest read(byte[] body) {
     try {
       if (JsonReader.read(body) instanceof ObjectValue object) {

@@ -20,6 +20,12 @@ public record ListedServer(String name, HostAndPort api) {
         .filter(server -> MemberName.isWellFormed(server.name()));
   }
 
+  /// Returns the server of a name and a `host:port` that another server has sent, if both are
+  /// valid.
+  public static Optional<ListedServer> of(String name, String api) {
+    return parse(name + "=" + api, /* defaultPort= */ 0);
+  }
+
   /// Returns the default name of the server on a host.
   public static String nameOf(String host) {
     return HostName.isNumeric(host)

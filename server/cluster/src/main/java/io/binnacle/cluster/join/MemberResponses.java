@@ -3,7 +3,6 @@ package io.binnacle.cluster.join;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import io.binnacle.tls.PeerSettings;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -13,15 +12,15 @@ import org.slf4j.LoggerFactory;
 /// The responses of a server with data at the [FormationEndpoint]. They need no quorum, except for
 /// the admission of a server that is not a founder. Thread-safe.
 public final class MemberResponses implements UnaryOperator<ObjectValue> {
-  /// The `state` of a server with data.
-  public static final String MEMBER = "member";
-
   private static final Logger LOG = LoggerFactory.getLogger(MemberResponses.class);
 
   private final PeerSettings self;
   private final JoinOffers offers;
+  private final UnaryOperator<ObjectValue> state;
 
-  public MemberResponses(PeerSettings self, JoinOffers offers) {
+  /// @param state responds to a [FormationRequest#STATE]
+  public MemberResponses(PeerSettings self, JoinOffers offers, UnaryOperator<ObjectValue> state) {
+    this.state = state;
     this.self = self;
     this.offers = offers;
   }
@@ -29,7 +28,7 @@ public final class MemberResponses implements UnaryOperator<ObjectValue> {
   @Override
   public ObjectValue apply(ObjectValue request) {
     if (request.hasTextAt(FormationRequest.STATE.name(), "type")) {
-      return ObjectValue.of("state", Value.of(MEMBER));
+      return state.apply(request);
     }
     JoinRequest join = JoinRequest.of(request);
     join.check();

@@ -1,5 +1,8 @@
 package io.binnacle.server.doctor;
 
+import java.util.Map;
+import io.binnacle.server.formation.ServerFormation;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.clients.egress.EgressSelector;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Doctor;
@@ -38,6 +41,7 @@ public final class ServerDoctor implements LocalServer {
   private final KeyChecks keys;
   private final StoredObjectChecks stored;
   private final PluginApiChecks pluginApis;
+  private final Optional<ServerFormation> formation;
   private final FailingConversions conversions = new FailingConversions();
   private final ObjectChecks objects;
   private final SimulationChecks simulations;
@@ -61,6 +65,7 @@ public final class ServerDoctor implements LocalServer {
       KeyChecks keys,
       StoredObjectChecks stored,
       PluginApiChecks pluginApis,
+      Optional<ServerFormation> formation,
       CachedObjectReader objects,
       LocalProcesses processes,
       EgressSelector egress,
@@ -73,6 +78,7 @@ public final class ServerDoctor implements LocalServer {
     this.keys = keys;
     this.stored = stored;
     this.pluginApis = pluginApis;
+    this.formation = formation;
     this.objects =
         new ObjectChecks(objects, processes, metrics.admission().failingWebhooks(), conversions);
     this.simulations = new SimulationChecks(stored::cached);
@@ -138,6 +144,7 @@ public final class ServerDoctor implements LocalServer {
     findings.replaceAll(stored::explain);
     JavaCheck.finding(Runtime.version()).ifPresent(findings::add);
     findings.addAll(keys.findings());
+    formation.ifPresent(own -> findings.addAll(own.findings()));
     files.failures().forEach((file, reason) -> findings.add(FileChecks.failedReload(file, reason)));
     findings.addAll(stored.undecryptable());
     findings.addAll(objects.failedCalls());
@@ -160,6 +167,22 @@ public final class ServerDoctor implements LocalServer {
                     "a key provider fails: " + cause, "check the KMS plugin on that server"))
         .ifPresent(findings::add);
     return findings;
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return formation.map(own -> own.monitor().memberProblems()).orElse(Map.of());
+  }
+
+  @Override
+  public void refresh() {
+    try {
+      if (formation.isPresent()) {
+        formation.get().monitor().checkAll();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

@@ -1,12 +1,14 @@
 package io.binnacle.server.lifecycle;
 
+import io.binnacle.apimachinery.cache.LogRateLimiter;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs every few seconds what a starting server waits for. Thread-safe.
+/// Logs what a starting server waits for: every few seconds at first, and then once a minute while
+/// that stays the same. Thread-safe.
 public final class StartProgress implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StartProgress.class);
   private static final long LOG_EVERY_SECONDS = 5;
@@ -32,13 +34,17 @@ public final class StartProgress implements AutoCloseable {
   }
 
   private void logUntilReady() {
+    LogRateLimiter<String> warnings = new LogRateLimiter<>(System::nanoTime);
     try {
       for (long waited = LOG_EVERY_SECONDS; ; waited += LOG_EVERY_SECONDS) {
         TimeUnit.SECONDS.sleep(LOG_EVERY_SECONDS);
-        (waited < WARN_AFTER_SECONDS ? LOG.atInfo() : LOG.atWarn())
-            .addKeyValue("stage", stage)
-            .addKeyValue("store", storeError.get().orElse("ok"))
-            .log("the server is not ready yet");
+        String store = storeError.get().orElse("ok");
+        if (waited < WARN_AFTER_SECONDS || warnings.tryAcquire(stage + store)) {
+          (waited < WARN_AFTER_SECONDS ? LOG.atInfo() : LOG.atWarn())
+              .addKeyValue("stage", stage)
+              .addKeyValue("store", store)
+              .log("the server is not ready yet");
+        }
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.binnacle.server.options;
 
+import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apis.allocation.IpFamily;
 import java.net.InetAddress;
@@ -12,15 +13,27 @@ import java.util.Optional;
 /// address of the default route, where it does not listen.
 ///
 /// @param host the configured name or address; for a wildcard, the address of the default route
-public record AdvertisedAddress(String host) {
+/// @param allInterfaces the family of the Service `kubernetes`, if the server listens on all
+///   addresses
+public record AdvertisedAddress(String host, Optional<IpFamily> allInterfaces) {
   private static final String LOOPBACK = "127.0.0.1";
+
+  public AdvertisedAddress(String host) {
+    this(host, Optional.empty());
+  }
 
   /// @param advertisedHost the configured name or address; empty for the bind address
   /// @param family that of the Service `kubernetes`
   public static AdvertisedAddress of(String bindAddress, String advertisedHost, IpFamily family) {
     String host = advertisedHost.isEmpty() ? bindAddress : advertisedHost;
     return new AdvertisedAddress(
-        isWildcard(host) ? HostInterfaces.read(family).defaultAddress().orElse(LOOPBACK) : host);
+        isWildcard(host) ? defaultAddress(family).orElse(LOOPBACK) : host,
+        Optional.of(family).filter(_ -> isWildcard(bindAddress)));
+  }
+
+  /// Returns the address of the default route; empty if the machine has only loopback.
+  public static Optional<String> defaultAddress(IpFamily family) {
+    return HostInterfaces.read(family).defaultAddress();
   }
 
   /// Whether a host stands for all addresses of the machine, such as `0.0.0.0` or `::`.
@@ -31,7 +44,15 @@ public record AdvertisedAddress(String host) {
   /// Returns the IP address; empty if the host is a name that does not resolve.
   public Optional<IpAddress> resolve() {
     try {
-      return withoutScope(InetAddress.getByName(host));
+      InetAddress address = InetAddress.getByName(host);
+      // Debian maps the machine's own name to 127.0.1.1, while other machines get its real address.
+      if (address.isLoopbackAddress() && !HostName.isNumeric(host) && !host.equals("localhost")) {
+        return allInterfaces
+            .flatMap(AdvertisedAddress::defaultAddress)
+            .flatMap(IpAddress::parse)
+            .or(() -> withoutScope(address));
+      }
+      return withoutScope(address);
     } catch (UnknownHostException unknown) {
       return Optional.empty();
     }

@@ -55,9 +55,12 @@ public final class ServerNames {
   }
 
   /// Returns the name (SNI) for which the server presents the certificate from its own CA, which
-  /// the kubeconfigs that it writes trust. Empty if it has no other certificate.
+  /// the kubeconfigs that it writes trust. Empty if it has no other certificate, and clients can
+  /// send its host: the JDK rejects a handshake whose SNI has an underscore.
   public Optional<String> ownCertificateName() {
-    return options.certificates().serving().isPresent() || !options.certificates().named().isEmpty()
+    return options.certificates().serving().isPresent()
+            || !options.certificates().named().isEmpty()
+            || host().contains("_")
         ? Optional.of(ServingCertificates.OWN_NAME)
         : Optional.empty();
   }

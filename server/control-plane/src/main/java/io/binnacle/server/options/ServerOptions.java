@@ -62,8 +62,8 @@ import java.util.stream.Stream;
 /// @param tls the TLS versions and cipher suites of the API port
 /// @param connections the timeout of requests, and how the server connects to others
 /// @param shutdown how the server stops, and lets its clients move to other servers
-/// @param clusterSecretFile the secret with which other servers may join; empty if only tokens
-///   admit them
+/// @param formation the secret with which other servers may join, and their list; empty if only
+///   tokens admit them
 /// @param flags the values of all flags by their names, without secrets, for `/flagz`
 /// @param selection the version, feature gates and APIs that the user has specified
 /// @param kubernetes the API of the version that the store is expected to have
@@ -96,7 +96,7 @@ public record ServerOptions(
     TlsPolicy tls,
     ConnectionOptions connections,
     ShutdownOptions shutdown,
-    Optional<Path> clusterSecretFile,
+    Optional<FormationOptions> formation,
     Map<String, String> flags,
     KubernetesSelection selection,
     KubernetesApi kubernetes) {
@@ -170,7 +170,7 @@ public record ServerOptions(
         tls,
         connections,
         shutdown,
-        clusterSecretFile,
+        formation,
         flags,
         newSelection,
         newApi);

@@ -1,17 +1,12 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.cluster.join.FormationEndpoint;
-import io.binnacle.cluster.join.JoinOffers;
-import io.binnacle.cluster.join.MemberResponses;
+import io.binnacle.server.formation.ServerFormation;
 import io.binnacle.cluster.maintenance.StoreRetries;
-import io.binnacle.cluster.release.ClusterFeatures;
 import io.binnacle.encryption.Encryption;
-import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
-import io.binnacle.tls.PeerSettings;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +18,7 @@ import java.util.function.Supplier;
 /// @param existed whether the data directory had a store before this start
 /// @param encryption returns the current encryption of stored objects
 /// @param rotation empty if the server must not change its keys
+/// @param formation empty without a cluster secret
 public record StorageComponents(
     StorageBackend backend,
     StorageBackend observed,
@@ -31,30 +27,12 @@ public record StorageComponents(
     NewlyEnforcedObjects newlyEnforced,
     Supplier<Encryption> encryption,
     Optional<ServerRotation> rotation,
+    Optional<ServerFormation> formation,
     Optional<EtcdEndpointLifecycle> etcd) {
 
   /// Notes the verified client certificate of a request, for CA rotation.
   public void noteClient(List<X509Certificate> chain) {
     rotation.ifPresent(own -> own.noteClient(chain));
-  }
-
-  /// Returns the handler for servers that have the cluster secret. It works while startup waits for
-  /// the other members, which may first have to join.
-  public Optional<FormationEndpoint> formationEndpoint(ServerOptions options) {
-    return options
-        .clusterSecretFile()
-        .map(
-            secret -> {
-              PeerSettings self = options.peers().orElseThrow();
-              JoinOffers offers =
-                  new JoinOffers(
-                      backend.membership(),
-                      Optional.empty(),
-                      new ClusterFeatures(backend)::inUse,
-                      options.isStoreOnly(),
-                      options.pkiDirectory());
-              return new FormationEndpoint(self.name(), secret, new MemberResponses(self, offers));
-            });
   }
 
   public void awaitQuorum() throws StorageException, InterruptedException {

@@ -59,6 +59,7 @@ public record StoreServices(
             keys,
             stored,
             pluginApis,
+            store.formation(),
             api.objects(),
             runtime.localProcesses(),
             runtime.egress(),

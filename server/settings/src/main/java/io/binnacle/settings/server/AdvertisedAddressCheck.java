@@ -31,8 +31,13 @@ final class AdvertisedAddressCheck {
     if (configuration.isTrue(Setting.STORE_ONLY)) {
       return Optional.empty();
     }
-    return new AdvertisedAddressCheck(configuration, host -> new AdvertisedAddress(host).resolve())
-        .check(ServerSettings.advertisedAddress(configuration).host());
+    AdvertisedAddress advertised = ServerSettings.advertisedAddress(configuration);
+    return new AdvertisedAddressCheck(
+            configuration,
+            host ->
+                (host.equals(advertised.host()) ? advertised : new AdvertisedAddress(host))
+                    .resolve())
+        .check(advertised.host());
   }
 
   Optional<String> check(String host) throws ConfigurationException {

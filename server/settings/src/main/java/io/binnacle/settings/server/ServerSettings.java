@@ -1,5 +1,8 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.server.options.FormationOptions;
+import io.binnacle.cluster.join.ListedServer;
+import io.binnacle.settings.ServerList;
 import io.binnacle.apis.allocation.IpFamily;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -86,10 +89,19 @@ public final class ServerSettings {
         Setting.TLS.policy(configuration),
         Setting.CONNECTIONS.read(configuration, extensions.storage()),
         Setting.SHUTDOWN.read(configuration),
-        configuration.path(Setting.CLUSTER_SECRET_FILE).filter(_ -> peers.isPresent()),
+        peers.isPresent() ? formation(configuration) : Optional.empty(),
         shownFlags(configuration),
         KubernetesSettings.of(configuration),
         kubernetes.api());
+  }
+
+  /// Returns empty without a cluster secret.
+  public static Optional<FormationOptions> formation(Configuration configuration)
+      throws SpiException {
+    List<ListedServer> servers = ServerList.read(configuration);
+    return configuration
+        .path(Setting.CLUSTER_SECRET_FILE)
+        .map(secret -> new FormationOptions(secret, servers));
   }
 
   private static boolean createsCluster(Optional<PeerSettings> peers, Path data)

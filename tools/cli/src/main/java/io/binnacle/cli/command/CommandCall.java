@@ -53,6 +53,10 @@ public record CommandCall(
     Thread.ofPlatform().daemon().name("preload-json").start(() -> Json.prepare(response));
   }
 
+  public CommandCall with(Configuration other) {
+    return new CommandCall(other, arguments, environment, clock, random, printsTarget);
+  }
+
   public PluginRegistry loadPlugins() throws SpiException {
     return PluginFolder.load(configuration, environment);
   }

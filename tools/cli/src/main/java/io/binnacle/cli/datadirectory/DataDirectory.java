@@ -2,6 +2,7 @@ package io.binnacle.cli.datadirectory;
 
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cli.join.WaitReason;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,6 +100,7 @@ public final class DataDirectory implements AutoCloseable {
       }
       channel.truncate(0);
       channel.write(utf8(ProcessHandle.current().pid() + "\n"), 0);
+      WaitReason.clear(path);
       prepare(path, ephemeral, source);
       settleSwap(path);
       finishRestore(path);
@@ -121,6 +124,13 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw unreadable(path, e);
     }
+  }
+
+  /// Returns what the running server of a directory waits for before it can respond to commands.
+  public static Optional<String> waitReason(Path path) throws StartException {
+    // The file first, since a test of the lock can make a starting server fail to take it.
+    Optional<String> reason = WaitReason.read(path);
+    return reason.isPresent() && isLocked(path) ? reason : Optional.empty();
   }
 
   private static void settleSwap(Path path) throws IOException {

@@ -4,6 +4,7 @@ import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupOutput;
+import io.binnacle.cluster.formation.ClusterStateFile;
 import io.binnacle.cluster.maintenance.BackupIdentity;
 import io.binnacle.cluster.release.ThisRelease;
 import io.binnacle.files.DurableDirectory;
@@ -176,7 +177,7 @@ public final class StoppedStore implements AutoCloseable {
   ///
   /// @param accepted what [#inspect] returned
   /// @return the directory in which the old store is kept
-  public Path recover(LastGoodState accepted, long revisionBump) throws SpiException {
+  public Path recover(LastGoodState accepted, long revisionBump, Instant now) throws SpiException {
     StateReader reader =
         (files, out) -> {
           if (!files.salvageLastGoodState(out).equals(Optional.of(accepted))) {
@@ -192,6 +193,12 @@ public final class StoppedStore implements AutoCloseable {
           fill(staging, store, snapshot, copyForReplacement(snapshot, reader), revisionBump);
           // The scheduled backups so far may have writes that the new store lacks.
           new BackupIdentity(data).forgetIds();
+          new ClusterStateFile(data)
+              .writeRestored(
+                  now,
+                  accepted.state().revision(),
+                  revisionBump,
+                  accepted.state().replica().map(Salvage.Replica::cluster).orElse(""));
         });
   }
 

@@ -42,9 +42,6 @@ import org.slf4j.LoggerFactory;
 /// The response of the member that accepted this server is kept in a file. If this server stops
 /// before it has received the cluster's data, it reads the members from that file at its next
 /// start, because its token may have expired by then.
-///
-/// The request, the response and the file are trees instead of records, so that startup does not
-/// wait for Jackson to load here or in that member.
 public final class ClusterJoin {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 

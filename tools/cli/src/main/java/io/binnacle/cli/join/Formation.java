@@ -2,6 +2,14 @@ package io.binnacle.cli.join;
 
 import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.cluster.formation.Callers;
+import io.binnacle.cluster.formation.ClusterSide;
+import io.binnacle.cluster.formation.ClusterState;
+import io.binnacle.cluster.formation.ClusterStateFile;
+import io.binnacle.cluster.formation.FormationNetwork;
+import io.binnacle.cluster.formation.JoinConditions;
+import io.binnacle.cluster.formation.ServerState;
+import io.binnacle.cluster.formation.ThisServer;
 import io.binnacle.cluster.join.FormationRequest;
 import io.binnacle.cluster.join.ListedServer;
 import io.binnacle.cluster.join.MemberResponses;
@@ -13,6 +21,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.tls.FounderId;
 import io.binnacle.tls.PeerSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -24,6 +33,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,182 +50,198 @@ import org.slf4j.LoggerFactory;
 final class Formation {
   private static final Logger LOG = LoggerFactory.getLogger(Formation.class);
 
-  /// The other servers, as far as they have proved that they have the secret.
-  interface Network {
-    /// Returns the response of each server, or an object with the field `error`.
-    Map<ListedServer, ObjectValue> ask(List<ListedServer> servers, ObjectValue request)
-        throws SpiException, InterruptedException;
-  }
-
   /// What matters only if the servers create a cluster.
   ///
   /// @param hasBackups whether this machine has [EarlierBackups], which forbid that
-  record Founding(boolean encryptsSecrets, boolean hasBackups) {}
+  /// @param peerCaller returns the address of a member that has called the peer port lately
+  record Founding(
+      boolean encryptsSecrets, boolean hasBackups, Supplier<Optional<String>> peerCaller) {}
 
-  private enum State {
-    EMPTY("has no data"),
-    /// May have received a cluster's keys.
-    JOINING("is joining"),
-    /// A missing store is not a first start: its disk may only be unmounted.
-    LOST("has been a member, but has no store; restore it, or empty its data directory"),
-    HAS_BACKUPS(
-        "has no data, but backups of a cluster; restore one, or move them away and restart it");
-
-    private final String description;
-
-    State(String description) {
-      this.description = description;
-    }
-  }
-
-  private final List<ListedServer> servers;
-  private final PeerSettings self;
+  private final ThisServer self;
+  private final PeerSettings peers;
   private final boolean storeOnly;
   private final Founding founding;
+  private final Path data;
   private final Path pki;
   private final FormationRecord record;
+  private final WaitReason waitsFor;
   private final Clock clock;
   private final String process = UUID.randomUUID().toString();
   private final String founderId;
-  private final State idle;
+  private final Callers callers;
+  private final FoundingCheck foundingCheck;
+  private final JoinConditions joinConditions;
 
-  private volatile State state;
-  private String waitsFor = "";
+  private volatile boolean isJoining;
 
-  /// @param servers sorted by name; includes this one
+  /// The server must begin to listen on its ports now.
   Formation(
-      List<ListedServer> servers,
-      PeerSettings self,
+      ThisServer self,
+      PeerSettings peers,
       boolean storeOnly,
       Founding founding,
       Path data,
-      Clock clock)
+      WaitReason waitsFor,
+      Clock clock,
+      LongSupplier nanoTime)
       throws SpiException {
-    this.servers = List.copyOf(servers);
     this.self = self;
+    this.peers = peers;
     this.storeOnly = storeOnly;
     this.founding = founding;
+    this.data = data;
     this.pki = data.resolve("pki");
     this.record = new FormationRecord(data, new ClusterJoin(data, new SecureRandom()));
+    this.waitsFor = waitsFor;
     this.clock = clock;
     this.founderId = FounderId.readOrCreate(pki, self.name(), new SecureRandom());
+    this.callers = new Callers(self.listed(), nanoTime);
+    this.foundingCheck = new FoundingCheck(self, storeOnly, disks(), this::callingMember, nanoTime);
+    this.joinConditions = new JoinConditions(self, founderId, clock, nanoTime);
+  }
+
+  private FoundingCheck.State disks() {
     if (ClusterJoin.hasRecord(data) || Files.exists(data.resolve("admin.kubeconfig"))) {
-      this.idle = State.LOST;
-    } else {
-      this.idle = founding.hasBackups() ? State.HAS_BACKUPS : State.EMPTY;
+      return FoundingCheck.State.LOST;
     }
-    this.state = idle;
+    return founding.hasBackups() ? FoundingCheck.State.HAS_BACKUPS : FoundingCheck.State.EMPTY;
+  }
+
+  private List<ListedServer> callingMembers() {
+    return callers.ofCluster(cluster -> !cluster.isEmpty());
+  }
+
+  private Optional<String> callingMember() {
+    return callingMembers().stream()
+        .map(server -> server.api().text())
+        .findFirst()
+        .or(founding.peerCaller());
   }
 
   /// Returns this server's response to any request of another one.
-  ObjectValue respond() {
-    return ObjectValue.builder()
-        .put("state", state.name())
-        .put("process", process)
-        .put("id", founderId)
-        .put("peerAddress", self.advertised())
-        .put("settings", settings())
-        .build();
-  }
-
-  /// What founders must agree on.
-  private String settings() {
-    return servers + (storeOnly ? " with --store-only" : "");
+  ObjectValue respond(ObjectValue request) {
+    callers.note(request);
+    return ServerState.encode(
+        new ServerState.WithoutData(
+            self.name(),
+            (isJoining ? FoundingCheck.State.JOINING : foundingCheck.state()).name(),
+            process,
+            founderId,
+            peers.advertised(),
+            foundingCheck.settings(),
+            waitsFor.get()));
   }
 
   /// Makes one attempt.
   ///
   /// @return the settings with which the store starts; empty if the server must try again
-  Optional<PeerSettings> step(Network network) throws SpiException, InterruptedException {
-    ObjectValue question = request(FormationRequest.STATE, self, storeOnly);
-    Map<ListedServer, ObjectValue> states = network.ask(servers, question);
-    ListedServer own =
-        servers.stream()
-            .filter(server -> server.name().equals(self.name()))
-            .findFirst()
-            .orElseThrow();
-    ObjectValue ownState = states.getOrDefault(own, ObjectValue.empty());
-    if (!ownState.hasTextAt(process, "process")) {
+  Optional<PeerSettings> step(FormationNetwork network) throws SpiException, InterruptedException {
+    List<ListedServer> callbacks =
+        callingMembers().stream().filter(caller -> !self.servers().contains(caller)).toList();
+    Map<ListedServer, ServerState> states =
+        network.states(
+            Stream.concat(self.servers().stream(), callbacks.stream()).toList(),
+            self.asCaller("", callbacks));
+    Optional<String> obstacle = joinConditions.obstacle(states);
+    ServerState own = states.get(self.listed());
+    if (!(own instanceof ServerState.WithoutData found && found.process().equals(process))) {
       // The server of this name may be running elsewhere, even if the leader cannot reach it.
       return await(
           "its own address in --servers to lead to this process: "
-              + ownState.text("error").orElse("another server responds at " + own.api().text()));
+              + (own instanceof ServerState.Unknown unknown
+                  ? unknown.error()
+                  : "another server responds at " + self.listed().api().text()));
     }
-    List<ListedServer> members =
-        servers.stream()
-            .filter(
-                server ->
-                    states
-                        .getOrDefault(server, ownState)
-                        .hasTextAt(MemberResponses.MEMBER, "state"))
-            .toList();
-    if (!members.isEmpty()) {
-      return join(members, network);
+    if (obstacle.isPresent()) {
+      return await("the cluster to admit it (" + obstacle.get() + ")");
     }
-    List<String> obstacles = new ArrayList<>();
-    states.forEach(
-        (server, found) ->
-            obstacle(found).ifPresent(why -> obstacles.add(server.name() + ": " + why)));
+    if (states.values().stream().anyMatch(ServerState.WithData.class::isInstance)) {
+      return join(states, network);
+    }
+    states.keySet().retainAll(self.servers());
+    List<String> obstacles = foundingCheck.obstacles(states);
     if (!obstacles.isEmpty()) {
       return await("a member, or for all servers to be new (" + String.join("; ", obstacles) + ")");
     }
-    if (!own.equals(servers.getFirst())) {
-      return await(servers.getFirst().name() + " to create the cluster");
+    if (!self.listed().equals(self.servers().getFirst())) {
+      return await(self.servers().getFirst().name() + " to create the cluster");
     }
-    return states.equals(network.ask(servers, question))
-        ? Optional.of(found(states))
+    Map<ListedServer, ServerState> again =
+        network.states(self.servers(), self.asCaller("", List.of()));
+    return foundingCheck.obstacles(again).isEmpty() && processes(again).equals(processes(states))
+        ? Optional.of(found(withoutData(states)))
         : Optional.empty();
   }
 
-  private Optional<String> obstacle(ObjectValue server) {
-    if (!server.hasTextAt(State.EMPTY.name(), "state")) {
-      return server
-          .text("error")
-          .or(
-              () ->
-                  Stream.of(State.values())
-                      .filter(known -> server.hasTextAt(known.name(), "state"))
-                      .map(known -> known.description)
-                      .findAny())
-          .or(() -> Optional.of("has an unknown state"));
-    }
-    return server.hasTextAt(settings(), "settings")
-        ? Optional.empty()
-        : Optional.of("has other settings, " + server.text("settings").orElse(""));
+  private static List<ServerState.WithoutData> withoutData(Map<ListedServer, ServerState> states) {
+    return states.values().stream()
+        .filter(ServerState.WithoutData.class::isInstance)
+        .map(ServerState.WithoutData.class::cast)
+        .toList();
   }
 
-  private Optional<PeerSettings> join(List<ListedServer> members, Network network)
+  private static Set<String> processes(Map<ListedServer, ServerState> states) {
+    return withoutData(states).stream()
+        .map(ServerState.WithoutData::process)
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<PeerSettings> join(
+      Map<ListedServer, ServerState> states, FormationNetwork network)
       throws SpiException, InterruptedException {
-    state = State.JOINING;
+    isJoining = true;
+    Optional<ClusterSide> checked = ClusterSide.of(states).stream().findFirst();
     ObjectValue request =
-        request(FormationRequest.JOIN, self, storeOnly).with("id", Value.of(founderId));
+        request(FormationRequest.JOIN, peers, storeOnly).with("id", Value.of(founderId));
     List<String> refusals = new ArrayList<>();
-    for (ListedServer member : members) {
+    for (Map.Entry<ListedServer, ServerState> server : states.entrySet()) {
+      if (!(server.getValue() instanceof ServerState.WithData)) {
+        continue;
+      }
+      ListedServer member = server.getKey();
       ObjectValue offer =
           network.ask(List.of(member), request).getOrDefault(member, ObjectValue.empty());
-      if (offer.has("cluster")) {
+      // The address may lead to another cluster by now.
+      if (offer.has("cluster")
+          && checked.map(side -> offer.hasTextAt(side.cluster().id(), "cluster")).orElse(true)) {
         LOG.atInfo().addKeyValue("server", member.name()).log("joining the cluster");
-        return Optional.of(record.save(offer, self));
+        if (checked.isPresent()) {
+          remember(checked.get());
+        }
+        return Optional.of(record.save(offer, peers));
       }
-      refusals.add(member.name() + ": " + offer.text("error").orElse("has no data"));
+      refusals.add(member.name() + ": " + offer.text("error").orElse("has restarted"));
     }
-    state = idle;
+    isJoining = false;
     return await("the cluster to admit it (" + String.join("; ", refusals) + ")");
   }
 
-  private PeerSettings found(Map<ListedServer, ObjectValue> states) throws SpiException {
-    state = State.JOINING;
-    LOG.atInfo().addKeyValue("servers", servers).log("no server has data; creating the cluster");
-    if (servers.size() == 1) {
-      return self.withEntrance(new Entrance.Init());
+  private void remember(ClusterSide side) throws SpiException {
+    boolean replaces =
+        side.cluster().members().containsKey(self.name()) && !joinConditions.isFounder(side);
+    ClusterState.Machine machine = self.machine(replaces ? clock.millis() : 0);
+    try {
+      new ClusterStateFile(data)
+          .write(side.cluster().joinedBy(self.name(), self.peerAddress(), machine));
+    } catch (IOException e) {
+      throw CommandErrors.fileFailure(data + ": cannot be written", e);
+    }
+  }
+
+  private PeerSettings found(List<ServerState.WithoutData> founders) throws SpiException {
+    isJoining = true;
+    LOG.atInfo()
+        .addKeyValue("servers", self.servers())
+        .log("no server has data; creating the cluster");
+    if (founders.size() == 1) {
+      return peers.withEntrance(new Entrance.Init());
     }
     Map<String, String> addresses = new TreeMap<>();
     Map<String, String> ids = new TreeMap<>();
-    states.forEach(
-        (server, found) -> {
-          addresses.put(server.name(), found.text("peerAddress").orElse(""));
-          ids.put(server.name(), found.text("id").orElse(""));
-        });
+    for (ServerState.WithoutData founder : founders) {
+      addresses.put(founder.name(), founder.peerAddress());
+      ids.put(founder.name(), founder.id());
+    }
     if (Set.copyOf(addresses.values()).size() < addresses.size()) {
       throw CommandErrors.usage(
           "--peer-port: servers on one host need different ports, but they have " + addresses);
@@ -231,14 +259,11 @@ final class Formation {
     }
     Entrance.Join cluster =
         new Entrance.Join(UUID.randomUUID().toString(), addresses, /* learner= */ false);
-    return record.save(MemberResponses.founding(cluster, ids), self);
+    return record.save(MemberResponses.founding(cluster, ids), peers);
   }
 
   private Optional<PeerSettings> await(String what) {
-    if (!what.equals(waitsFor)) {
-      waitsFor = what;
-      LOG.atInfo().addKeyValue("waitsFor", what).log("this server has no data yet");
-    }
+    waitsFor.set(what);
     return Optional.empty();
   }
 

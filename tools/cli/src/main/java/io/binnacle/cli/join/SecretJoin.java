@@ -1,7 +1,8 @@
 package io.binnacle.cli.join;
 
-import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.cluster.formation.ClusterSide;
+import io.binnacle.cluster.formation.ThisServer;
 import io.binnacle.cluster.join.FormationEndpoint;
 import io.binnacle.cluster.join.FormationRequest;
 import io.binnacle.cluster.join.ListedServer;
@@ -10,19 +11,23 @@ import io.binnacle.cluster.keys.KeyDirectory;
 import io.binnacle.cluster.keys.KeyFiles;
 import io.binnacle.cluster.keys.KeyProblem;
 import io.binnacle.httpserver.HttpServer;
+import io.binnacle.server.formation.FormationClient;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ServerList;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.ServerSettings;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.tls.FounderId;
 import io.binnacle.tls.PeerSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,32 +84,40 @@ public final class SecretJoin {
       // It was stopped before its store started.
       return Optional.of(recorded);
     }
-    Formation formation =
-        new Formation(
-            ServerList.read(configuration),
-            self,
-            configuration.isTrue(Setting.STORE_ONLY),
-            new Formation.Founding(
-                Setting.ENCRYPTION
-                    .read(configuration, /* createsCluster= */ true)
-                    .encryptsSecrets(),
-                EarlierBackups.objection(configuration, data).isPresent()),
-            data,
-            clock);
-    FormationEndpoint endpoint =
-        new FormationEndpoint(self.name(), secretFile(), _ -> formation.respond());
-    HostAndPort address =
-        new HostAndPort(
-            configuration.text(Setting.BIND_ADDRESS), configuration.number(Setting.SECURE_PORT));
-    try (HttpServer _ =
-            WaitingServer.start(endpoint, address, Setting.TLS.policy(configuration), clock);
-        FormationClient client = new FormationClient(secretFile())) {
-      Optional<PeerSettings> entered = formation.step(client);
-      while (entered.isEmpty() && !pause.isStopped(RETRY_INTERVAL)) {
-        entered = formation.step(client);
+    FormationClient client = new FormationClient(secretFile());
+    try (PeerPortListener peerPort = new PeerPortListener(self.listen());
+        WaitReason waitsFor = new WaitReason(data, "this server has no data yet")) {
+      Formation formation =
+          new Formation(
+              thisServer(self),
+              self,
+              configuration.isTrue(Setting.STORE_ONLY),
+              new Formation.Founding(
+                  Setting.ENCRYPTION
+                      .read(configuration, /* createsCluster= */ true)
+                      .encryptsSecrets(),
+                  EarlierBackups.objection(configuration, data).isPresent(),
+                  peerPort::caller),
+              data,
+              waitsFor,
+              clock,
+              System::nanoTime);
+      FormationEndpoint endpoint =
+          new FormationEndpoint(self.name(), secretFile(), formation::respond);
+      try (HttpServer _ = WaitingServer.start(Optional.of(endpoint), configuration, clock)) {
+        Optional<PeerSettings> entered = formation.step(client);
+        while (entered.isEmpty() && !pause.isStopped(RETRY_INTERVAL)) {
+          entered = formation.step(client);
+        }
+        return entered;
       }
-      return entered;
     }
+  }
+
+  private ThisServer thisServer(PeerSettings self) throws SpiException {
+    return ServerSettings.formation(configuration)
+        .orElseThrow()
+        .thisServer(self, configuration.number(Setting.SECURE_PORT), OfflineStore.directory(data));
   }
 
   /// Gets the keys that a member has lost from another one.
@@ -122,23 +135,36 @@ public final class SecretJoin {
             .toList();
     ObjectValue request =
         Formation.request(FormationRequest.KEYS, self, configuration.isTrue(Setting.STORE_ONLY));
-    try (FormationClient client = new FormationClient(secretFile())) {
-      for (Map.Entry<ListedServer, ObjectValue> response : client.ask(others, request).entrySet()) {
-        Map<String, String> files = TextMaps.read(response.getValue(), "files");
-        KeyFiles theirs =
-            KeyFiles.of(
-                data.resolve("pki"),
-                name -> Optional.ofNullable(files.get("pki/" + name)).map(Bytes::utf8));
-        if (!files.isEmpty()
-            && keys.restoreFrom(theirs, response.getKey().name(), clock.instant())) {
-          return;
-        }
+    for (Map.Entry<ListedServer, ObjectValue> response :
+        new FormationClient(secretFile()).ask(others, request).entrySet()) {
+      Map<String, String> files = TextMaps.read(response.getValue(), "files");
+      KeyFiles theirs =
+          KeyFiles.of(
+              data.resolve("pki"),
+              name -> Optional.ofNullable(files.get("pki/" + name)).map(Bytes::utf8));
+      if (!files.isEmpty() && keys.restoreFrom(theirs, response.getKey().name(), clock.instant())) {
+        return;
       }
     }
     throw CommandErrors.failure(
         KeyProblem.messages(problems)
             + "; no other server of this cluster has sent the keys, so start one, or "
             + KeyProblem.remedy(problems));
+  }
+
+  /// Returns when the cluster replaced the member of this data directory, if it has and tells.
+  public Optional<Instant> replacementTime(PeerSettings self)
+      throws SpiException, InterruptedException {
+    if (!Files.exists(OfflineStore.directory(data).resolve("removed"))) {
+      return Optional.empty();
+    }
+    ThisServer server = thisServer(self);
+    return ClusterSide.of(
+            new FormationClient(secretFile())
+                .states(server.servers(), server.asCaller("", List.of())))
+        .stream()
+        .flatMap(side -> side.cluster().replacementTime(self.name()).stream())
+        .findFirst();
   }
 
   private Path secretFile() {

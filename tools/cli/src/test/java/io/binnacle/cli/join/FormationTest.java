@@ -3,6 +3,9 @@ package io.binnacle.cli.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.address.HostAndPort;
+import io.binnacle.cluster.formation.DataVolume;
+import io.binnacle.cluster.formation.ServerState;
+import io.binnacle.cluster.formation.ThisServer;
 import io.binnacle.cluster.join.ListedServer;
 import io.binnacle.cluster.join.MemberResponses;
 import io.binnacle.cluster.join.TextMaps;
@@ -19,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -36,12 +40,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Searches for an order of messages, restarts and lost disks in which a second cluster is created.
-/// Other servers act between any two messages of a server. No store runs.
+/// Other servers act between any two messages of a server. No store runs. [OperatorMistakesTest]
+/// continues from there.
 class FormationTest {
   private static final List<ListedServer> LIST =
-      Stream.of("a", "b", "c")
-          .map(name -> new ListedServer(name, new HostAndPort(name, 6443)))
-          .toList();
+      Stream.of("a", "b", "c").map(FormationTest::listed).toList();
 
   @TempDir private Path folder;
 
@@ -49,6 +52,11 @@ class FormationTest {
   private Random random = new Random(0);
   private boolean hasFaults;
   private int disks;
+  private long nanos;
+
+  private static ListedServer listed(String name) {
+    return new ListedServer(name, new HostAndPort(name, 6443));
+  }
 
   private final class Server {
     private final PeerSettings settings;
@@ -76,12 +84,15 @@ class FormationTest {
       waiting =
           Optional.of(
               new Formation(
-                  LIST,
+                  new ThisServer(
+                      listed(settings.name()), settings.advertised(), DataVolume.UNKNOWN, LIST),
                   settings,
                   /* storeOnly= */ false,
-                  new Formation.Founding(/* encryptsSecrets= */ true, hasBackups),
+                  new Formation.Founding(/* encryptsSecrets= */ true, hasBackups, Optional::empty),
                   data,
-                  Clock.systemUTC()));
+                  new WaitReason(data, "waiting"),
+                  Clock.systemUTC(),
+                  () -> nanos));
     }
 
     void wipe() throws Exception {
@@ -95,20 +106,25 @@ class FormationTest {
         return;
       }
       isStepping = true;
+      nanos += Duration.ofSeconds(2).toNanos();
       member = waiting.orElseThrow().step(FormationTest.this::ask);
       isStepping = false;
       assertThat(clusters()).hasSizeLessThan(2);
     }
 
-    ObjectValue respond(ObjectValue request) throws SpiException {
+    ObjectValue respond(ObjectValue request) {
       if (member.isEmpty()) {
-        return waiting.orElseThrow().respond();
+        return waiting.orElseThrow().respond(request);
       }
-      return request.hasTextAt("STATE", "type")
-          ? ObjectValue.of("state", Value.of(MemberResponses.MEMBER))
-          : MemberResponses.founding(
-                  (Entrance.Join) member.get().entrance(), member.get().founders())
-              .with("files", TextMaps.of(SharedPkiFiles.read(data.resolve("pki"))));
+      try {
+        return request.hasTextAt("STATE", "type")
+            ? ObjectValue.of("state", Value.of(ServerState.MEMBER))
+            : MemberResponses.founding(
+                    (Entrance.Join) member.get().entrance(), member.get().founders())
+                .with("files", TextMaps.of(SharedPkiFiles.read(data.resolve("pki"))));
+      } catch (SpiException e) {
+        throw new AssertionError(e);
+      }
     }
   }
 
@@ -119,8 +135,7 @@ class FormationTest {
         .collect(Collectors.toSet());
   }
 
-  private Map<ListedServer, ObjectValue> ask(List<ListedServer> asked, ObjectValue request)
-      throws SpiException {
+  private Map<ListedServer, ObjectValue> ask(List<ListedServer> asked, ObjectValue request) {
     Map<ListedServer, ObjectValue> responses = new HashMap<>();
     List<ListedServer> order = new ArrayList<>(asked);
     Collections.shuffle(order, random);

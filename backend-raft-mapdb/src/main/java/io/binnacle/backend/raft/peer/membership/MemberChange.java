@@ -24,8 +24,7 @@ public sealed interface MemberChange {
     }
   }
 
-  /// Adds a member, after removing one of the same name that does not respond. Releases up to 0.5.0
-  /// reject this change.
+  /// Adds a member, after removing one of the same name that does not respond.
   record AddOrReplace(Add add) implements MemberChange {}
 
   /// Makes a learner a voter.

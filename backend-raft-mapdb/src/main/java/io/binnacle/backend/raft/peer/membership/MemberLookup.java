@@ -58,10 +58,20 @@ public final class MemberLookup implements KnownMembers {
   /// Refuses removed members.
   @Override
   public Optional<Refusal> refusal(String id) {
-    return registry().removed().contains(id)
-        ? Optional.of(
-            new Refusal(Refusal.Kind.REMOVED, "the member " + id + " was removed from the cluster"))
-        : Optional.empty();
+    MemberRegistry current = registry();
+    if (!current.removed().contains(id)) {
+      return Optional.empty();
+    }
+    String reason = "the member " + id + " was removed from the cluster";
+    if (current.members().values().stream()
+        .anyMatch(member -> MemberIdentity.hasName(id, member.name()))) {
+      reason +=
+          ", and replaced by a server of its name that started without data. If this directory is on"
+              + " a volume that was not mounted then, it is outdated, and the volume hides the"
+              + " member's current data. Unless the cluster has a quorum without this server, unmount"
+              + " the volume and start the server again";
+    }
+    return Optional.of(new Refusal(Refusal.Kind.REMOVED, reason));
   }
 
   /// Writes the registry to the address file.

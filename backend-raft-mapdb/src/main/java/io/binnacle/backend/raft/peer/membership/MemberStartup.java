@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.peer.membership;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.RegisteredMember;
@@ -142,7 +144,7 @@ public final class MemberStartup {
   }
 
   private void catchUp() {
-    String loggedReason = "";
+    Set<String> logged = new HashSet<>();
     try {
       while (!hasCaughtUp && !closed.await(RETRY_SECONDS, TimeUnit.SECONDS)) {
         try {
@@ -151,14 +153,13 @@ public final class MemberStartup {
           LOG.atInfo().log("caught up with the cluster");
         } catch (StorageException e) {
           String reason = String.valueOf(e.getMessage());
-          if (progress.snapshotProgress().isEmpty() && !reason.equals(loggedReason)) {
+          if (progress.snapshotProgress().isEmpty() && logged.add(reason)) {
             LOG.atInfo()
                 .addKeyValue("reason", reason)
                 .log(
                     status.leader().isPresent()
                         ? "still catching up with the leader"
                         : "still waiting for a leader");
-            loggedReason = reason;
           }
         }
       }

@@ -1,5 +1,7 @@
 package io.binnacle.backend.raft.peer.membership;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.call.StallTimeout;
@@ -74,7 +76,7 @@ public final class MembershipClient {
   /// Repeats an attempt until it succeeds, fails for good, or makes no more progress.
   private void retry(Attempt attempt, StallTimeout stallTimeout)
       throws StorageException, InterruptedException {
-    String loggedReason = "";
+    Set<String> logged = new HashSet<>();
     while (true) {
       if (failure.get().isPresent()) {
         throw new StorageException(StorageException.Code.CLOSED, failure.get().get());
@@ -91,7 +93,7 @@ public final class MembershipClient {
         if (!isTemporary || stallTimeout.hasExpired()) {
           throw e;
         }
-        loggedReason = logReason(e, loggedReason);
+        logReason(e, logged);
       } catch (IOException e) {
         if (stallTimeout.hasExpired()) {
           throw new StorageException(
@@ -99,25 +101,19 @@ public final class MembershipClient {
               "the cluster cannot be joined: " + e.getMessage(),
               e);
         }
-        loggedReason = logReason(e, loggedReason);
+        logReason(e, logged);
       }
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
   }
 
-  /// Logs the reason why this member cannot join yet, unless it is the reason that was logged last.
-  ///
-  /// @return the reason that was logged last
-  private String logReason(Exception e, String lastLogged) {
-    if (catchUp.snapshotProgress().isPresent()) {
-      // The reason is the snapshot, whose progress is logged elsewhere.
-      return lastLogged;
-    }
+  /// Logs the reason why this member cannot join yet, once. Several can alternate.
+  private void logReason(Exception e, Set<String> logged) {
     String reason = String.valueOf(e.getMessage());
-    if (!reason.equals(lastLogged)) {
+    // The progress of a snapshot is logged elsewhere.
+    if (catchUp.snapshotProgress().isEmpty() && logged.add(reason)) {
       LOG.atInfo().addKeyValue("reason", reason).log("waiting to join the cluster");
     }
-    return reason;
   }
 
   /// Sends a change to the members one after the other until one answers. A member that is not the

@@ -11,6 +11,7 @@ import io.binnacle.backend.raft.peer.status.AppliedIndex;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +32,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Lists the members and, on the leader, changes them. Thread-safe.
 ///
@@ -84,7 +84,7 @@ public final class MembershipCoordinator {
   /// Lists the members as this member knows them, and asks the others how far they have applied the
   /// log.
   public List<Member> list() {
-    return describe(status::isConfigured);
+    return status.hasStarted() ? describe(status::isConfigured) : List.of();
   }
 
   /// Lists the joining members. Without a leader there are none, since the registry may then be
@@ -165,7 +165,7 @@ public final class MembershipCoordinator {
             StorageException.Code.NO_LEADER, "only the leader can change the members");
       }
       switch (change) {
-        case MemberChange.Add add -> add(add);
+        case MemberChange.Add add -> add(add, add.replaces().isPresent());
         case MemberChange.AddOrReplace replacing -> addOrReplace(replacing.add());
         case MemberChange.Promote promote -> promote(id(promote.name()));
         case MemberChange.Remove remove -> removeKeepingQuorum(id(remove.name()));
@@ -208,15 +208,28 @@ public final class MembershipCoordinator {
           entry == null ? MemberIdentity.hasName(id, add.name()) : entry.name().equals(add.name());
       if (hasName && !id.equals(add.id())) {
         requireStopped(id);
-        Optional<String> obstacle = obstacleToRemoving(id);
-        if (obstacle.isPresent()) {
-          // Nobody has asked for this removal, so the new member waits until the voters are back.
-          throw new StorageException(StorageException.Code.TIMEOUT, obstacle.get());
-        }
+        // Nobody has asked for this removal, so the new member waits until it is safe.
+        waitFor(mayBeRestarting(id, add).or(() -> obstacleToRemoving(id)));
         remove(id);
       }
     }
-    add(add);
+    // An earlier attempt may have removed the member.
+    add(
+        add,
+        registry.get().removed().stream().anyMatch(id -> MemberIdentity.hasName(id, add.name())));
+  }
+
+  /// A member cannot come back while another server has its address.
+  private Optional<String> mayBeRestarting(String id, MemberChange.Add add) {
+    RegisteredMember entry = registry.get().members().get(id);
+    if (entry == null
+        || entry.address().equals(add.address())
+        || status.silence(id).compareTo(Membership.REPLACEMENT_DELAY) >= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s at %s may only be restarting; wait %d minutes, or run \"binnacle member remove %1$s\""
+            .formatted(entry.name(), entry.address(), Membership.REPLACEMENT_DELAY.toMinutes()));
   }
 
   private void requireNotRemoved(MemberChange.Add add) throws StorageException {
@@ -225,7 +238,10 @@ public final class MembershipCoordinator {
     }
   }
 
-  private void add(MemberChange.Add add) throws StorageException, IOException {
+  /// @param isReplacement whether the member takes the place of a lost one. Two of those must not
+  ///   wait for each other
+  private void add(MemberChange.Add add, boolean isReplacement)
+      throws StorageException, IOException {
     requireNotRemoved(add);
     if (add.replaces().isPresent()) {
       removeReplaced(add.replaces().get());
@@ -250,6 +266,7 @@ public final class MembershipCoordinator {
     if (add.learner()) {
       reconfiguration.addLearner(add.id());
     } else {
+      waitFor(isReplacement ? Optional.empty() : voterIsDown());
       reconfiguration.addVoter(add.id());
     }
   }
@@ -299,10 +316,7 @@ public final class MembershipCoordinator {
     if (lag > MAX_PROMOTION_LAG && status.isConfigured(id)) {
       throw refusal(name(id) + " has not caught up: it lags by " + lag + " log entries");
     }
-    refuseFor(
-        lackOfQuorum(
-            "promoting " + name(id),
-            Stream.concat(status.voters().stream(), Stream.of(id)).toList()));
+    refuseFor(voterIsDown());
     reconfiguration.addVoter(id);
   }
 
@@ -321,13 +335,7 @@ public final class MembershipCoordinator {
   /// A configuration takes effect before it is committed. Without a majority of its voters, there
   /// would be no leader to undo it.
   private Optional<String> lackOfQuorum(String change, List<String> voters) {
-    Set<String> responding = otherAppliedIndexes(voters, PROBE_MILLIS).keySet();
-    List<String> silent =
-        voters.stream()
-            .filter(id -> !id.equals(status.self()) && !responding.contains(id))
-            .map(this::name)
-            .sorted()
-            .toList();
+    List<String> silent = silentNames(voters);
     int reachable = voters.size() - silent.size();
     if (reachable > voters.size() / 2) {
       return Optional.empty();
@@ -335,6 +343,25 @@ public final class MembershipCoordinator {
     return Optional.of(
         "%s would leave the cluster without a quorum: %d of %d voters would be reachable; first start or remove the unreachable members: %s"
             .formatted(change, reachable, voters.size(), String.join(", ", silent)));
+  }
+
+  /// With another voter, the cluster would stop when that one fails too.
+  private Optional<String> voterIsDown() {
+    List<String> silent = silentNames(status.voters());
+    return silent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "no voter is added while another is down; first start or remove the unreachable members: "
+                + String.join(", ", silent));
+  }
+
+  private List<String> silentNames(List<String> members) {
+    Set<String> responding = otherAppliedIndexes(members, PROBE_MILLIS).keySet();
+    return members.stream()
+        .filter(id -> !id.equals(status.self()) && !responding.contains(id))
+        .map(this::name)
+        .sorted()
+        .toList();
   }
 
   private void remove(String id) throws StorageException, IOException {
@@ -383,6 +410,13 @@ public final class MembershipCoordinator {
   private String name(String id) {
     RegisteredMember entry = registry.get().members().get(id);
     return entry == null ? id : entry.name();
+  }
+
+  /// Makes a joining member try again.
+  private static void waitFor(Optional<String> obstacle) throws StorageException {
+    if (obstacle.isPresent()) {
+      throw new StorageException(StorageException.Code.TIMEOUT, obstacle.get());
+    }
   }
 
   private static void refuseFor(Optional<String> obstacle) throws StorageException {

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 /// its server.
 public enum RejectionMarker {
   /// The member was removed.
-  REMOVED("removed", "to reuse this server, empty the data directory and join again"),
+  REMOVED(
+      "removed",
+      "to reuse this server, empty the data directory and join again, which needs a quorum"),
 
   /// The directory is a copy. The original has gone on without it, so the copy must not take its
   /// place later, when a service manager restarts it while the original is down.
@@ -45,7 +47,11 @@ public enum RejectionMarker {
   public static void checkNone(Path directory) throws IOException {
     if (REMOVED.exists(directory)) {
       throw new IOException(
-          REMOVED.withAdvice(directory + " belongs to a member that was removed from its cluster"));
+          REMOVED.withAdvice(
+              directory
+                  + " belongs to a member that was removed from its cluster ("
+                  + Files.readString(directory.resolve(REMOVED.file)).strip()
+                  + ")"));
     }
     if (DUPLICATE.exists(directory)) {
       Path marker = directory.resolve(DUPLICATE.file);

@@ -39,6 +39,12 @@ public final class RaftStatus {
     return division.getInfo().isAlive();
   }
 
+  /// Returns whether the Ratis server has opened its log and has a role.
+  public boolean hasStarted() {
+    LifeCycle.State state = division.getInfo().getLifeCycleState();
+    return state != LifeCycle.State.NEW && state != LifeCycle.State.STARTING;
+  }
+
   /// Returns whether the Ratis server has begun to close, but still has its files.
   public boolean isClosing() {
     return division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING;
@@ -72,6 +78,15 @@ public final class RaftStatus {
   /// Returns the longest time that a follower waits for the leader before it asks for votes.
   public Duration maxElectionTimeout() {
     return Duration.ofMillis(division.properties().maxRpcTimeoutMs());
+  }
+
+  /// Returns for how long a follower has not responded to this leader; zero if that is unknown.
+  public Duration silence(String follower) {
+    return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+        .filter(info -> info.getId().getId().toStringUtf8().equals(follower))
+        .map(info -> Duration.ofMillis(info.getLastRpcElapsedTimeMs()))
+        .findFirst()
+        .orElse(Duration.ZERO);
   }
 
   public long term() {

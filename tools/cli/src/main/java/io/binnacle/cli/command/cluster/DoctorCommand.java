@@ -35,7 +35,6 @@ public final class DoctorCommand {
   static final int CRITICAL = 4;
 
   private static final int FORBIDDEN = 403;
-  private static final int NOT_FOUND = 404;
   private static final int UNAVAILABLE = 503;
 
   private static final Parameter WORKLOADS =
@@ -70,7 +69,14 @@ public final class DoctorCommand {
     boolean isStopped = isLocal && !DataDirectory.isLocked(data);
     DirectoryChecks directory = new DirectoryChecks(call);
     Diagnosis diagnosis;
-    if (isStopped) {
+    Optional<String> waitsFor = isRemote ? Optional.empty() : DataDirectory.waitReason(data);
+    if (waitsFor.isPresent()) {
+      diagnosis =
+          unchecked(
+              Check.SERVER.critical(
+                  "the server waits for " + waitsFor.get(),
+                  "provide that; the server then continues by itself"));
+    } else if (isStopped) {
       NamedClusters.rejectNameFlag(configuration, call.environment());
       diagnosis = new Diagnosis(List.of(), directory.ofStoppedServer()).with(List.of(stopped()));
     } else {
@@ -137,11 +143,6 @@ public final class DoctorCommand {
         }
       }
       return switch (response.status()) {
-        case NOT_FOUND ->
-            unchecked(
-                Check.UNKNOWN_SERVER.warning(
-                    "the server runs release 0.2.0 or earlier, which has no checks",
-                    "upgrade it, or run the command against an upgraded server"));
         case UNAVAILABLE ->
             unchecked(
                 Check.SERVER.critical(

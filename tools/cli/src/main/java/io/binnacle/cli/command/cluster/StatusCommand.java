@@ -4,6 +4,9 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.TargetServer;
+import io.binnacle.cli.datadirectory.DataDirectory;
+import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.doctor.Diagnosis;
 import io.binnacle.cluster.doctor.Doctor;
 import io.binnacle.cluster.doctor.Finding;
@@ -12,6 +15,8 @@ import io.binnacle.cluster.maintenance.ServerStatus;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.json.Json;
 import io.binnacle.process.ExitStatus;
+import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.settings.Configuration;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.PrintStream;
@@ -31,6 +36,7 @@ public final class StatusCommand {
   /// @return the exit status: a failure when the store cannot be read
   public static int status(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
+    requireNotWaiting(call.configuration());
     try (ApiClient client = call.clientFor(ServerStatus.class)) {
       ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
       ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
@@ -44,7 +50,18 @@ public final class StatusCommand {
     }
   }
 
-  /// Returns empty if the user may not read the findings, or the server's release has none.
+  private static void requireNotWaiting(Configuration configuration) throws StartException {
+    Optional<String> waitsFor =
+        TargetServer.hasKubeconfigSetting(configuration)
+            ? Optional.empty()
+            : DataDirectory.waitReason(configuration.dataDirectory());
+    if (waitsFor.isPresent()) {
+      throw CommandErrors.failure(
+          configuration.dataDirectory() + ": the server waits for " + waitsFor.get());
+    }
+  }
+
+  /// Returns empty if the user may not read the findings.
   private static Optional<Diagnosis> diagnosis(ApiClient client) throws ClientException {
     ApiResponse response = client.get(Doctor.PATH);
     return response.succeeded() ? Optional.of(response.as(Diagnosis.class)) : Optional.empty();

@@ -62,7 +62,7 @@ public final class RecoverCommand {
         requireCode(code, arguments.get(CONFIRM));
         requireOthersStopped(found.state(), arguments.list(ASSUME_STOPPED));
         long bump = revisionBump.amountFor(found.state().revision());
-        text.printResult(store.recover(found, bump), bump);
+        text.printResult(store.recover(found, bump, call.clock().instant()), bump);
       } else {
         text.printPlan(
             "binnacle recover --data-dir %s %s %s".formatted(store.data(), CONFIRM, code));

@@ -6,6 +6,7 @@ import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.cli.datadirectory.StagedRestore;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.backup.RecoveryFiles;
+import io.binnacle.cluster.formation.ClusterStateFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
@@ -56,6 +57,8 @@ public final class RestoreCommand {
                 staging -> {
                   warnings.addAll(stageFiles(backup, staging, configuration, store));
                   backup.restore(staging, store, plugins, bump);
+                  new ClusterStateFile(staging)
+                      .writeRestored(call.clock().instant(), backup.revision(), bump, "");
                 });
       } catch (IOException e) {
         throw CommandErrors.failure(path + ": cannot be written: " + FileErrors.reason(e, path), e);

@@ -7,12 +7,15 @@ import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cli.join.ClusterJoin;
 import io.binnacle.cli.join.EarlierBackups;
 import io.binnacle.cli.join.JoinTarget;
+import io.binnacle.cli.join.PeerPortListener;
+import io.binnacle.cli.join.RestoredServerWait;
 import io.binnacle.cli.join.RetryPause;
 import io.binnacle.cli.join.SecretJoin;
 import io.binnacle.cluster.join.ClusterSecret;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.server.options.AdvertisedAddress;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
@@ -44,9 +47,27 @@ public final class ServerCommand {
 
   public static int run(CommandCall call, ServerStarter starter)
       throws SpiException, InterruptedException {
-    check(call.configuration());
-    EnabledExtensions extensions = EnabledExtensions.of(call.configuration());
-    return new ServerRun(starter, call, extensions, ServerRun.Mode.MEMBER).run();
+    try (Shutdown shutdown = Shutdown.onSignal()) {
+      if (call.configuration().isSet(Setting.NAME)
+          || !call.configuration().isSet(Setting.SERVERS)) {
+        // An error is reported at once, not after the wait.
+        checkSettings(call.configuration());
+      }
+      Optional<Configuration> online = NetworkWait.run(call.configuration(), shutdown::awaitSignal);
+      if (online.isEmpty()) {
+        return ExitStatus.CLEAN;
+      }
+      checkSettings(online.get());
+      try {
+        checkSecret(online.get());
+      } catch (SpiException e) {
+        // It is read again for each request, and a member needs it only to admit others.
+        LOG.atWarn().addKeyValue("reason", e.getMessage()).log("cannot use the cluster secret yet");
+      }
+      EnabledExtensions extensions = EnabledExtensions.of(online.get());
+      return new ServerRun(starter, call.with(online.get()), extensions, ServerRun.Mode.MEMBER)
+          .run(shutdown);
+    }
   }
 
   /// Creates a cluster, and stops its server again.
@@ -83,12 +104,23 @@ public final class ServerCommand {
                 "the cluster exists; remove the setting, which would create an empty cluster if this"
                     + " machine lost its data and its backups");
       }
+      // With a list, the server compares the clusters itself.
+      if (!configuration.isSet(Setting.SERVERS)
+          && !RestoredServerWait.run(configuration, data, settings, call.clock(), pause)) {
+        return Optional.empty();
+      }
       return Optional.of(SecretJoin.recorded(data, settings));
     }
     if (mayCreate) {
       Optional<String> objection = EarlierBackups.objection(configuration, data);
       if (objection.isPresent()) {
         throw CommandErrors.usage("cannot create a cluster: " + objection.get());
+      }
+      if (configuration.text(Setting.STORE).equals(Setting.STORE.defaultValue())) {
+        Optional<String> caller = PeerPortListener.objection(settings.listen());
+        if (caller.isPresent()) {
+          throw CommandErrors.failure("cannot create a cluster: " + caller.get());
+        }
       }
       return Optional.of(settings);
     }
@@ -114,16 +146,24 @@ public final class ServerCommand {
 
   /// Checks that the settings of a server are complete and consistent.
   static void check(Configuration configuration) throws SpiException {
+    checkSettings(configuration);
+    checkSecret(configuration);
+  }
+
+  private static void checkSecret(Configuration configuration) throws SpiException {
+    Optional<Path> secretFile = configuration.path(Setting.CLUSTER_SECRET_FILE);
+    if (secretFile.isPresent()) {
+      var _ = ClusterSecret.read(secretFile.get());
+    }
+  }
+
+  private static void checkSettings(Configuration configuration) throws SpiException {
     if (configuration.isTrue(Setting.EPHEMERAL)) {
       throw configuration.error(
           Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
     }
     if (configuration.isSet(Setting.SERVERS)) {
       SecretJoin.check(configuration);
-    }
-    Optional<Path> secretFile = configuration.path(Setting.CLUSTER_SECRET_FILE);
-    if (secretFile.isPresent()) {
-      var _ = ClusterSecret.read(secretFile.get());
     }
     if (!configuration.isSet(Setting.NAME)) {
       throw configuration.error(

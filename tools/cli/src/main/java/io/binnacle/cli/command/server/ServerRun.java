@@ -60,8 +60,13 @@ final class ServerRun {
   ///
   /// @return the exit status
   int run() throws SpiException, InterruptedException {
+    try (Shutdown shutdown = Shutdown.onSignal()) {
+      return run(shutdown);
+    }
+  }
+
+  int run(Shutdown shutdown) throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
-    Shutdown shutdown = Shutdown.onSignal();
     try (PluginRegistry plugins = call.loadPlugins()) {
       for (PluginProblem problem : plugins.problems()) {
         LOG.atWarn()
@@ -91,8 +96,6 @@ final class ServerRun {
       boolean isRaft = configuration.text(Setting.STORE).equals(Setting.STORE.defaultValue());
       FreePortCheck.run(configuration, isMember && isRaft);
       return serve(plugins, manifests, shutdown);
-    } finally {
-      shutdown.reportStopped();
     }
   }
 
@@ -121,23 +124,46 @@ final class ServerRun {
             .restoreKeys(options.sharedKeys(), peers.orElseThrow());
       }
       SettingsRecorder.record(configuration, plugins, directory.path());
-      BinnacleServer server = starter.start(options, plugins);
-      shutdown.setServer(server);
-      if (!server.awaitReady()) {
-        return awaitStop(server);
+      try {
+        return start(options, plugins, shutdown);
+      } catch (SpiException e) {
+        if (isMember && configuration.isSet(Setting.SERVERS)) {
+          logReplacement(options);
+        }
+        throw e;
       }
-      if (mode == Mode.INIT) {
-        return finishInit(server, options);
-      }
-      starter.onReady(server);
-      call.print(String.join(System.lineSeparator(), readyLines(server, options)));
-      if (options.peers().isEmpty() && !options.isStoreOnly()) {
-        ReadyNotes.print(call, options);
-      }
-      return awaitStop(server);
     } catch (IOException e) {
       throw CommandErrors.failure(directory.path() + ": cannot release the lock: " + e, e);
     }
+  }
+
+  private int start(ServerOptions options, PluginRegistry plugins, Shutdown shutdown)
+      throws SpiException, InterruptedException {
+    BinnacleServer server = starter.start(options, plugins);
+    shutdown.setServer(server);
+    if (!server.awaitReady()) {
+      return awaitStop(server);
+    }
+    if (mode == Mode.INIT) {
+      return finishInit(server, options);
+    }
+    starter.onReady(server);
+    call.print(String.join(System.lineSeparator(), readyLines(server, options)));
+    if (options.peers().isEmpty() && !options.isStoreOnly()) {
+      ReadyNotes.print(call, options);
+    }
+    return awaitStop(server);
+  }
+
+  private void logReplacement(ServerOptions options) throws SpiException, InterruptedException {
+    new SecretJoin(call.configuration(), options.dataDirectory(), call.clock())
+        .replacementTime(options.peers().orElseThrow())
+        .ifPresent(
+            time ->
+                LOG.atError()
+                    .addKeyValue("since", time)
+                    .log(
+                        "a server of this name that started without data has replaced this member"));
   }
 
   private int finishInit(BinnacleServer server, ServerOptions options)

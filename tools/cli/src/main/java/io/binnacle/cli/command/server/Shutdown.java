@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// started this process dies.
 ///
 /// The JVM's exit status after a signal would be 143, so the shutdown hook ends the process itself.
-final class Shutdown {
+final class Shutdown implements AutoCloseable {
   private static final long LIMIT_SECONDS = 10;
 
   private final CompletableFuture<BinnacleServer> server = new CompletableFuture<>();
@@ -44,7 +44,8 @@ final class Shutdown {
   }
 
   /// Reports that the server has stopped and its files are closed, so that the process may end.
-  void reportStopped() {
+  @Override
+  public void close() {
     stopped.countDown();
   }
 
