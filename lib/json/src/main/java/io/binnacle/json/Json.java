@@ -31,11 +31,6 @@ public final class Json {
     return MAPPER;
   }
 
-  /// Loads what reading a type needs, so that the first read is fast.
-  public static void prepare(Class<?> type) {
-    var _ = MAPPER.readerFor(type);
-  }
-
   public static byte[] write(Object document) {
     return MAPPER.writeValueAsBytes(document);
   }

@@ -1,7 +1,6 @@
 package io.binnacle.cli.command;
 
 import io.binnacle.cli.client.ApiClient;
-import io.binnacle.json.Json;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.settings.Configuration;
@@ -40,21 +39,6 @@ public record CommandCall(
       environment.err().println("cluster: " + target.describe());
     }
     return TargetServer.client(target, configuration, environment);
-  }
-
-  /// As [#client], for a command that reads this type of response. Without an AOT cache, loading
-  /// Jackson takes about as long as connecting, so both run at once.
-  public ApiClient clientFor(Class<?> response) throws SpiException {
-    preload(response);
-    return client();
-  }
-
-  public static void preload(Class<?> response) {
-    Thread.ofPlatform().daemon().name("preload-json").start(() -> Json.prepare(response));
-  }
-
-  public CommandCall with(Configuration other) {
-    return new CommandCall(other, arguments, environment, clock, random, printsTarget);
   }
 
   public PluginRegistry loadPlugins() throws SpiException {

@@ -13,7 +13,6 @@ import io.binnacle.cli.testrun.Workspace;
 import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.LauncherMonitor;
-import io.binnacle.server.localprocess.ProcessReport.Reply;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +32,6 @@ public final class RunCommand {
     Optional<AnalyzeMode> analyze = AnalyzeMode.of(call.arguments());
     TestCommand command = TestCommand.of(options.command(), environment);
     LauncherMonitor.start();
-    CommandCall.preload(Reply.class);
     Target target = TargetServer.selectAsUser(call.configuration(), environment);
     try (ApiClient client = call.clientOf(target);
         Workspace workspace = Workspace.create(Workspace.parent(environment), environment)) {

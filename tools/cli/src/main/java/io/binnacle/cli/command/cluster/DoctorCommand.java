@@ -121,7 +121,7 @@ public final class DoctorCommand {
 
   private static int checkWorkloads(CommandCall call, String namespace, boolean isJson)
       throws SpiException {
-    try (ApiClient client = call.clientFor(WorkloadReport.Overview.class)) {
+    try (ApiClient client = call.client()) {
       WorkloadReport report = WorkloadReport.request(client, namespace);
       if (isJson) {
         FormatFlag.printJson(report.toJson(), call.out());
@@ -134,7 +134,7 @@ public final class DoctorCommand {
   }
 
   private static Diagnosis request(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(Diagnosis.class)) {
+    try (ApiClient client = call.client()) {
       ApiResponse response = client.post(Doctor.PATH);
       if (response.status() == FORBIDDEN) {
         response = client.get(Doctor.PATH);

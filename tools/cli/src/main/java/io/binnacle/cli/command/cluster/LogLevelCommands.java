@@ -25,14 +25,14 @@ public final class LogLevelCommands {
   private LogLevelCommands() {}
 
   public static int list(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
+    try (ApiClient client = call.client()) {
       return print(client.get(LogLevelHandler.PATH), call);
     }
   }
 
   public static int set(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
+    try (ApiClient client = call.client()) {
       String body = Json.text(new LogLevelHandler.LevelChange(call.arguments().get(LEVEL.name())));
       return print(client.send("PUT", path, "application/json", body), call);
     }
@@ -40,7 +40,7 @@ public final class LogLevelCommands {
 
   public static int reset(CommandCall call) throws SpiException {
     String path = path(call.arguments());
-    try (ApiClient client = call.clientFor(LogLevelHandler.Levels.class)) {
+    try (ApiClient client = call.client()) {
       return print(client.delete(path), call);
     }
   }

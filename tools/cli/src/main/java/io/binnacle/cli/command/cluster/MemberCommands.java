@@ -25,7 +25,7 @@ public final class MemberCommands {
 
   public static int list(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
-    try (ApiClient client = call.clientFor(MemberList.class)) {
+    try (ApiClient client = call.client()) {
       ObjectValue members = withOwnVersion(client.get(MemberList.PATH).object());
       if (isJson) {
         FormatFlag.printJson(members, call.out());

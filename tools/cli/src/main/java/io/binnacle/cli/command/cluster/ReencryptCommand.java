@@ -20,7 +20,7 @@ public final class ReencryptCommand {
   private ReencryptCommand() {}
 
   public static int run(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(ReencryptionHandler.PassResult.class)) {
+    try (ApiClient client = call.client()) {
       long rewritten = 0;
       Optional<Long> purge = Optional.empty();
       while (purge.isEmpty()) {

@@ -62,14 +62,14 @@ public final class RotateCommands {
   }
 
   public static int status(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(RotationStatus.class)) {
+    try (ApiClient client = call.client()) {
       print(rotation(client.get(RotationHandler.PATH)), call.out());
       return ExitStatus.CLEAN;
     }
   }
 
   private static int order(String path, String success, CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(RotationStatus.class)) {
+    try (ApiClient client = call.client()) {
       RotationStatus ordered = rotation(client.post(RotationHandler.PATH + path));
       requireAllReady(awaitServers(client, ordered));
       call.print(success);

@@ -23,7 +23,7 @@ public final class ScrubCommand {
 
   public static int run(CommandCall call) throws SpiException {
     List<FileProblem> problems;
-    try (ApiClient client = call.clientFor(ScrubHandler.Progress.class)) {
+    try (ApiClient client = call.client()) {
       ScrubHandler.Progress scrub = start(client);
       while (!scrub.finished()) {
         scrub = poll(client, scrub.id());

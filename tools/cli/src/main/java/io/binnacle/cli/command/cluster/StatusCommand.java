@@ -37,7 +37,7 @@ public final class StatusCommand {
   public static int status(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
     requireNotWaiting(call.configuration());
-    try (ApiClient client = call.clientFor(ServerStatus.class)) {
+    try (ApiClient client = call.client()) {
       ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
       ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
       Optional<Diagnosis> diagnosis = diagnosis(client);
@@ -124,7 +124,7 @@ public final class StatusCommand {
 
   /// Defragments the store and prints the freed space.
   public static int defragment(CommandCall call) throws SpiException {
-    try (ApiClient client = call.clientFor(ServerStatus.class)) {
+    try (ApiClient client = call.client()) {
       String before = bytesOnDisk(client);
       // Reading the object throws if the request failed.
       client.post("/binnacle/defragment").object();

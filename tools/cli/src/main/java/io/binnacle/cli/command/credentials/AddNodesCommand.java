@@ -43,7 +43,7 @@ public final class AddNodesCommand {
     ServerContexts contexts = ServerContexts.of(file);
     ServerContexts.Result result;
     List<String> missing = new ArrayList<>();
-    try (ApiClient client = call.clientFor(MemberList.class)) {
+    try (ApiClient client = call.client()) {
       result = contexts.add(findServers(client, missing::add));
     }
     if (result.contexts().isEmpty()) {

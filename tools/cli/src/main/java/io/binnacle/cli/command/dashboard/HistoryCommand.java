@@ -42,7 +42,6 @@ public final class HistoryCommand {
       throw new ConfigurationException(
           OBJECT.name(), "specify a kind and a name, such as deployment/web");
     }
-    CommandCall.preload(HistoryText.History.class);
     try (ApiClient client = call.userClient()) {
       DiscoveredResource resource = DiscoveredResource.find(client, object[0]);
       String given = arguments.get(NAMESPACE.name());

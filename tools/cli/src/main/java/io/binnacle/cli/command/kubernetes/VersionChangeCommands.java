@@ -105,7 +105,7 @@ public final class VersionChangeCommands {
 
   public static int status(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
-    try (ApiClient client = call.clientFor(VersionStatus.class)) {
+    try (ApiClient client = call.client()) {
       ObjectValue status = objectOf(client.get(PATH));
       if (isJson) {
         FormatFlag.printJson(status, call.out());
@@ -126,7 +126,7 @@ public final class VersionChangeCommands {
     boolean ignoresObjects = arguments.isTrue(IGNORE_OBJECTS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
     PrintStream out = call.out();
-    try (ApiClient client = call.clientFor(VersionChangeResult.class)) {
+    try (ApiClient client = call.client()) {
       ObjectValue plan = objectOf(client.post(path + "&" + VersionChangeHandler.DRY_RUN + "=All"));
       if (ApiResponse.bind(plan, VersionChangeResult.class).from().equals(target)) {
         printResult(plan, isJson, out);
