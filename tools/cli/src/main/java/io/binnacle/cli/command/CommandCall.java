@@ -41,6 +41,10 @@ public record CommandCall(
     return TargetServer.client(target, configuration, environment);
   }
 
+  public CommandCall with(Configuration other) {
+    return new CommandCall(other, arguments, environment, clock, random, printsTarget);
+  }
+
   public PluginRegistry loadPlugins() throws SpiException {
     return PluginFolder.load(configuration, environment);
   }
