@@ -123,6 +123,7 @@ class AdmissionControlFileTest {
           {name: PodSecurityPolicy, path: missing.yaml} | plugins[0]: has no effect, because no plugin "pod-security-policy" is enabled
           {name: PodSecurity}, {name: PodSecurity, path: missing.yaml} | plugins[1]: has no effect, because an earlier entry is for "pod-security"
           {name: ResourceQuota, configuration: {limitedResource: []}} | the field limitedResource is unknown, and has no effect
+          {name: ResourceQuota, configuration: {limited-resources: []}} | the field limited-resources is unknown, and has no effect
           """)
   void whatKubernetesIgnoresCausesAWarning(String plugins, String warning) throws Exception {
     assertThat(extensions(HEADER.formatted(plugins)).admissionWarnings())

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 
 /// Tells other members which release this one runs, and asks them for theirs. Thread-safe.
 ///
-/// Members are asked each time, and the answers are not in the log: a rollback needs no quorum.
+/// Members are asked each time, because a stored answer could be outdated after a rollback.
 public final class MemberReleases {
   private static final long ANSWER_MILLIS = 1000;
   private static final Executor VIRTUAL_THREADS =
