@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.FULL)
 class EarlierDataTest {
   private static final long REVISION_BUMP = 1_000_000_000;
-  private static final String NAMED_IN_LOG = "admission-in-force";
   private static final String DEFINITION = "CustomResourceDefinition//widgets.example.com";
   private static final String AUTHENTICATION =
       "ConfigMap/kube-system/extension-apiserver-authentication";
@@ -85,8 +84,6 @@ class EarlierDataTest {
                 "--pki=" + data.resolve("pki")))
         .contains("good: revision " + revision);
     Path restored = Files.createDirectory(folder.resolve("restored"));
-    // As in a directory that has lost only its store.
-    Path named = Files.copy(data.resolve(NAMED_IN_LOG), restored.resolve(NAMED_IN_LOG));
     ServerHere.run(
         "restore",
         folder.resolve("encrypted.backup").toString(),
@@ -94,7 +91,6 @@ class EarlierDataTest {
         folder.resolve("key").toString(),
         "--data-dir",
         restored.toString());
-    assertThat(named).as("the start names what comes into force").doesNotExist();
     // A backup has no certificates, and the authority is in the objects.
     Files.move(data.resolve("pki"), restored.resolve("pki"));
     goesOn(restored, before, revision + REVISION_BUMP);

@@ -35,7 +35,6 @@ import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
 import io.binnacle.server.storage.FeatureCheck;
 import io.binnacle.server.storage.GatedStore;
-import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.server.storage.ServerLeadership;
@@ -242,12 +241,8 @@ final class Startup {
   private StorageComponents createStore(Extensions extensions) throws SpiException {
     Optional<EtcdEndpointLifecycle> etcd = origin.openEtcdEndpoint(options, runtime);
     etcd.ifPresent(endpoint -> closeAt(ShutdownStage.SERVICES, endpoint));
-    // These look at the data directory before the store creates files in it.
+    // Before the store creates files in the data directory.
     boolean existed = !options.ephemeral() && OfflineStore.exists(options.dataDirectory());
-    NewlyEnforcedObjects newlyEnforced =
-        new NewlyEnforcedObjects(
-            options.dataDirectory(),
-            options.admission().stream().anyMatch(plugin -> plugin.name().equals("pod-security")));
     StorageBackend backend =
         new MonitoredBackend(
             origin.createStore(options, extensions),
@@ -268,7 +263,6 @@ final class Startup {
         observed,
         new ServerLeadership(observed, options),
         existed,
-        newlyEnforced,
         ConfiguredEncryption.start(options, runtime, extensions),
         origin.ownsKeys()
             ? Optional.of(new ServerRotation(backend, options.dataDirectory(), runtime.time()))
@@ -382,7 +376,6 @@ final class Startup {
     origin.createSystemObjects(bootstrap);
     startEtcdEndpoint(store);
     bootstrap.startKernelControllers();
-    store.newlyEnforced().log(api.client());
     api.objects().awaitSynced();
     // After the server's own controllers, which serve CRDs, and before those of plugins.
     ManifestLoader.load(options.manifests(), manifestTarget(options, api, store, open));

@@ -34,8 +34,7 @@ public record ReportedVersions(String version, List<Server> servers) {
     }
   }
 
-  /// Returns the servers that report a version. Those with `--store-only`, and those of releases up
-  /// to 0.3.0, report none.
+  /// Returns the servers that report a version. Those with `--store-only` report none.
   static List<Server> serversOf(Map<String, SharedSettings> byServer) {
     List<Server> servers = new ArrayList<>();
     new TreeMap<>(byServer)

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 /// @param token a bootstrap token
 /// @param name the server's name
 /// @param peerAddress the address for other members, `host:port`
-/// @param serverKey a secret of the server, by which it is recognized when it repeats the request;
-///   empty for servers of earlier releases
+/// @param serverKey a secret of the server, by which it is recognized when it repeats the request
 /// @param storeOnly whether the server runs without the Kubernetes API
 /// @param features the ids of the features that the server's release knows
 record JoinRequest(

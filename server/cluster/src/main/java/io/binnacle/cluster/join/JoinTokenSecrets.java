@@ -19,7 +19,7 @@ import java.util.Optional;
 final class JoinTokenSecrets {
   private static final GroupVersionResource SECRETS = GroupVersionResource.core("secrets");
 
-  /// The key under which earlier releases stored the secret part in plain text.
+  /// The key under which a kubelet's bootstrap token has its secret part, in plain text.
   private static final String PLAIN_SECRET = "token-secret";
 
   private static final String SERVER = "joined-node";
@@ -63,10 +63,7 @@ final class JoinTokenSecrets {
     String id = token.id();
     if (value(secret, JoinToken.HASH).isEmpty() && !value(secret, PLAIN_SECRET).isEmpty()) {
       return Optional.of(
-          "token "
-              + id
-              + " was created by an earlier release: create another with \"binnacle member"
-              + " token\" of this release");
+          "token " + id + " is not a join token: create one with \"binnacle member token\"");
     }
     if (!token.hasHash(value(secret, JoinToken.HASH))) {
       return Optional.of("wrong secret for token " + id);

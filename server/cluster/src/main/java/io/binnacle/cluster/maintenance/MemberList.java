@@ -23,7 +23,6 @@ public record MemberList(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Item> joining) {
   public static final String PATH = "/binnacle/members";
 
-  /// @param reachable empty from a server of the first release
   /// @param version empty if the member has not reported its release
   public record Item(
       String name,
@@ -31,7 +30,7 @@ public record MemberList(
       String address,
       long appliedIndex,
       long lag,
-      Optional<Boolean> reachable,
+      boolean reachable,
       Optional<String> version,
       Optional<List<String>> knownFeatures) {
     private static Item of(Member member, String role, Optional<Release> release) {
@@ -41,7 +40,7 @@ public record MemberList(
           member.address(),
           member.appliedIndex(),
           member.lag(),
-          Optional.of(member.reachable()),
+          member.reachable(),
           release.map(Release::version),
           release.map(known -> known.features().stream().sorted().toList()));
     }

@@ -50,7 +50,6 @@ import java.util.stream.Stream;
 public final class OfflineStore implements AutoCloseable {
   private static final String DIRECTORY = "store";
 
-  private final Path dataDirectory;
   private final Metrics metrics = new Metrics();
   private final CachedObjectReader objects =
       new CachedObjectReader(
@@ -64,7 +63,6 @@ public final class OfflineStore implements AutoCloseable {
       PluginRegistry plugins,
       Optional<PeerNetwork> peers)
       throws SpiException {
-    this.dataDirectory = dataDirectory;
     Context context =
         new Context(
             choice.name(),
@@ -125,7 +123,6 @@ public final class OfflineStore implements AutoCloseable {
 
   /// Deletes the files that describe the store of a data directory, before it gets another store.
   public static void deleteMarkers(Path dataDirectory) throws SpiException {
-    NewlyEnforcedObjects.reset(dataDirectory);
     StoreOnlyData.unmark(dataDirectory);
     VersionHint.update(dataDirectory, VersionRecord.UNRECORDED);
   }
@@ -136,12 +133,6 @@ public final class OfflineStore implements AutoCloseable {
   ///   that the lost store may have acknowledged
   public void restore(InputStream snapshot, long revisionBump) throws SpiException {
     storage.maintenance().restore(snapshot, revisionBump);
-  }
-
-  /// As [#restore], for objects that come from kube-apiserver, which has acted on all of them.
-  public void restoreImported(InputStream snapshot, long revisionBump) throws SpiException {
-    storage.maintenance().restore(snapshot, revisionBump);
-    NewlyEnforcedObjects.skip(dataDirectory);
   }
 
   /// Raises the revision of a store that has gone back in time, and returns the new one.

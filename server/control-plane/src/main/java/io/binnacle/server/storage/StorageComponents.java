@@ -24,7 +24,6 @@ public record StorageComponents(
     StorageBackend observed,
     ServerLeadership leadership,
     boolean existed,
-    NewlyEnforcedObjects newlyEnforced,
     Supplier<Encryption> encryption,
     Optional<ServerRotation> rotation,
     Optional<ServerFormation> formation,

@@ -16,7 +16,6 @@ import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.VersionHint;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
@@ -150,14 +149,8 @@ public final class ClusterJoin {
               + target.url()
               + " returned a CA that differs from the one in its TLS handshake");
     }
-    if (responseBody.flag("storeOnly") != applicant.storeOnly()) {
-      // Servers of earlier releases do not refuse store-only servers.
-      throw CommandErrors.failure("--join: " + JoinHandler.otherSort(!applicant.storeOnly()));
-    }
     Entrance.Join entrance = entrance(responseBody, applicant.learner());
     SharedPkiFiles.write(data.resolve("pki"), files);
-    // The cluster already enforces the objects that this server receives.
-    NewlyEnforcedObjects.skip(data);
     VersionHint.update(data, VersionRecord.ofFeatures(responseBody.texts("features")));
     saveRecord(
         ObjectValue.builder()

@@ -2,7 +2,6 @@ package io.binnacle.cli.join;
 
 import io.binnacle.cluster.join.TextMaps;
 import io.binnacle.cluster.release.VersionRecord;
-import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.VersionHint;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;
@@ -48,8 +47,6 @@ final class FormationRecord {
     }
     if (saved.has(FILES)) {
       SharedPkiFiles.write(pki, TextMaps.read(saved, FILES));
-      // The cluster already enforces the objects that this server receives.
-      NewlyEnforcedObjects.skip(data);
       if (saved.has("features")) {
         VersionHint.update(data, VersionRecord.ofFeatures(saved.texts("features")));
       }

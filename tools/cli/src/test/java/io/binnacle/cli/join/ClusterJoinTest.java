@@ -159,19 +159,6 @@ class ClusterJoinTest {
     assertThat(ClusterJoin.hasRecord(directory.resolve("b"))).isFalse();
   }
 
-  @Test
-  void aStoreOnlyNodeKeepsNothingOfAServerThatDoesNotKnowOfSuchNodes() {
-    assertThatThrownBy(() -> join("b", /* storeOnly= */ true))
-        .hasMessageEndingWith("join without --store-only");
-    assertThat(directory.resolve("b/pki")).doesNotExist();
-  }
-
-  @Test
-  void aJoinedNodeIsNotTakenForAnUpgradedOne() throws Exception {
-    join("b");
-    assertThat(directory.resolve("b/admission-in-force")).hasContent("pod-security");
-  }
-
   /// With `--tls-cert-file` clients get another certificate unless they ask for the cluster's own.
   @Test
   void aServerMayHaveACertificateOfAnotherCa() throws Exception {

@@ -9,10 +9,7 @@ import io.binnacle.cli.command.TextTable;
 import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.storage.Release;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,7 @@ public final class MemberCommands {
   public static int list(CommandCall call) throws SpiException {
     boolean isJson = FormatFlag.isJson(call.arguments());
     try (ApiClient client = call.client()) {
-      ObjectValue members = withOwnVersion(client.get(MemberList.PATH).object());
+      ObjectValue members = client.get(MemberList.PATH).object();
       if (isJson) {
         FormatFlag.printJson(members, call.out());
       } else {
@@ -36,22 +33,6 @@ public final class MemberCommands {
     }
   }
 
-  /// Adds the one version that the answer of a server of the first release reveals: its own. Such a
-  /// server is known by not telling which members are reachable. Works on the tree, so that the
-  /// JSON output keeps the fields of later releases.
-  static ObjectValue withOwnVersion(ObjectValue answer) {
-    List<Value> members = new ArrayList<>();
-    for (Value value : answer.items("members")) {
-      members.add(
-          value instanceof ObjectValue member
-                  && member.get("reachable").isEmpty()
-                  && member.text("name").equals(answer.text("self"))
-              ? member.with("version", Value.of(Release.FIRST.version()))
-              : value);
-    }
-    return members.isEmpty() ? answer : answer.with("members", new ListValue(members));
-  }
-
   /// Prints one line per member: name, role, address, applied index, lag, version. For a member
   /// that cannot be reached, index and lag are `-` and `unreachable`. An unknown version is `-`.
   static void print(MemberList members, PrintStream out) {
@@ -59,7 +40,7 @@ public final class MemberCommands {
     List<MemberList.Item> rows = new ArrayList<>(members.members());
     rows.addAll(members.joining());
     for (MemberList.Item member : rows) {
-      boolean isReachable = member.reachable().orElse(true);
+      boolean isReachable = member.reachable();
       table.add(
           member.name(),
           member.role(),

@@ -38,7 +38,7 @@ public final class StatusCommand {
     boolean isJson = FormatFlag.isJson(call.arguments());
     requireNotWaiting(call.configuration());
     try (ApiClient client = call.client()) {
-      ObjectValue json = MemberCommands.withOwnVersion(client.get(ServerStatus.PATH).object());
+      ObjectValue json = client.get(ServerStatus.PATH).object();
       ServerStatus status = ApiResponse.bind(json, ServerStatus.class);
       Optional<Diagnosis> diagnosis = diagnosis(client);
       if (isJson) {

@@ -92,7 +92,7 @@ public final class AddNodesCommand {
     for (MemberList.Item member : members) {
       String name = member.name();
       String host = member.address().replaceFirst(":\\d+$", "");
-      boolean isReachable = member.reachable().orElse(true);
+      boolean isReachable = member.reachable();
       Optional<String> url =
           ports.stream()
               .map(port -> "https://" + host + ":" + port)

@@ -120,7 +120,7 @@ final class ImportTarget {
         out -> Backup.write(revision, new TreeMap<>(contents.leaseMillis()), out));
     try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
         OfflineStore empty = OfflineStore.of(staging, store, plugins)) {
-      empty.restoreImported(in, revisionBump);
+      empty.restore(in, revisionBump);
     } catch (StorageException e) {
       throw new StartException(
           e.kind(), "the store " + store.name() + " rejected the import: " + e.getMessage(), e);

@@ -12,7 +12,6 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.lifecycle.StartException;
-import io.binnacle.server.storage.NewlyEnforcedObjects;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
@@ -83,11 +82,6 @@ public final class RestoreCommand {
   private static List<String> stageFiles(
       VerifiedBackup backup, Path staging, Configuration configuration, ExtensionChoice store)
       throws IOException, SpiException {
-    // Later releases enforced the webhooks and policies that they stored. Backups of 0.2.0 can also
-    // have the version 0.1.0-SNAPSHOT, so their objects may be logged once without need.
-    if (!backup.header().version().startsWith("0.1.")) {
-      NewlyEnforcedObjects.skip(staging);
-    }
     if (backup.recoveryFiles().isEmpty()) {
       return List.of();
     }

@@ -3,12 +3,10 @@ package io.binnacle.cli.command.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cluster.maintenance.MemberList;
 import io.binnacle.json.Json;
 import io.binnacle.process.ExitStatus;
-import io.binnacle.spi.value.ObjectValue;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MemberCommandsTest {
 
-  /// The last member is as a server of the first release describes it.
   @Test
   void aMemberThatCannotBeReachedIsNotShownAsLagging() throws Exception {
     String members =
@@ -27,7 +24,8 @@ class MemberCommandsTest {
            "reachable": true, "version": "1.2.3"},
           {"name": "b", "role": "follower", "address": "b:1", "appliedIndex": 0, "lag": 9,
            "reachable": false},
-          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2}],
+          {"name": "c", "role": "follower", "address": "c:1", "appliedIndex": 7, "lag": 2,
+           "reachable": true}],
          "joining": [{"name": "d", "role": "joining", "address": "d:1", "reachable": false}]}
         """;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -40,19 +38,6 @@ class MemberCommandsTest {
             "b follower b:1 - unreachable -",
             "c follower c:1 7 2 -",
             "d joining d:1 - unreachable -");
-  }
-
-  @Test
-  void aServerOfTheFirstReleaseRevealsOnlyItsOwnVersion() {
-    String members =
-        """
-        {"self": "b", "members": [{"name": "a", "lag": 0}, {"name": "b", "lag": 0}]}
-        """;
-    assertThat(
-            MemberCommands.withOwnVersion(JsonReader.readStored(members.getBytes(UTF_8)))
-                .items("members"))
-        .map(member -> ((ObjectValue) member).text("version").orElse("unknown"))
-        .containsExactly("unknown", "first-release");
   }
 
   @Test

@@ -114,7 +114,6 @@ class BackupWithKeysTest {
         .containsExactly(
             "binnacle: warning: missing: " + path("app.yaml") + " for --manifests",
             "binnacle: warning: missing: the section storage.h2 of the configuration file");
-    assertThat(data.resolve("admission-in-force")).exists();
     assertThat(data.resolve("pki/ca.key"))
         .hasSameBinaryContentAs(folder.resolve("data/pki/ca.key"));
     for (String directory : new String[] {"pki", "restored-config"}) {

@@ -95,7 +95,6 @@ class MigrateCommandTest {
   @Test
   void keysLeasesAndRevisionsGoThereAndBack() throws Exception {
     Path data = filled(folder.resolve("data"), "h2");
-    Files.writeString(data.resolve("admission-in-force"), "pod-security\n");
 
     CommandRun there = migrate(data, "raft-mapdb");
     assertThat(there.out())
@@ -111,7 +110,6 @@ class MigrateCommandTest {
     assertWhole(data, "h2");
     assertWhole(data.resolve("previous-1"), "h2");
     assertWhole(data.resolve("previous-2"), "raft-mapdb");
-    assertThat(data.resolve("admission-in-force")).exists();
   }
 
   @Test
