@@ -1,9 +1,9 @@
 package io.binnacle.cluster.join;
 
-import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.json.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,7 +19,7 @@ record JoinRequest(
     String token,
     String name,
     String peerAddress,
-    String serverKey,
+    @JsonProperty("nodeKey") String serverKey,
     boolean storeOnly,
     List<String> features) {
   private static final Pattern ADDRESS =
@@ -27,23 +27,11 @@ record JoinRequest(
 
   static JoinRequest read(byte[] body) {
     try {
-      if (JsonReader.read(body) instanceof ObjectValue object) {
-        return of(object);
-      }
+      return Json.read(body, JoinRequest.class);
     } catch (MalformedException e) {
-      throw ApiErrors.badRequest("the body is not JSON: " + e.getMessage());
+      throw ApiErrors.badRequest(
+          "the body must be an object with token, name and peerAddress: " + e.getMessage());
     }
-    throw ApiErrors.badRequest("the body must be an object with token, name and peerAddress");
-  }
-
-  static JoinRequest of(ObjectValue body) {
-    return new JoinRequest(
-        body.text("token").orElse(""),
-        body.text("name").orElse(""),
-        body.text("peerAddress").orElse(""),
-        body.text("nodeKey").orElse(""),
-        body.flag("storeOnly"),
-        body.texts("features"));
   }
 
   void check() {

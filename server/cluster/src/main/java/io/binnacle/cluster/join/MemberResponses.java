@@ -30,7 +30,7 @@ public final class MemberResponses implements UnaryOperator<ObjectValue> {
     if (request.hasTextAt(FormationRequest.STATE.name(), "type")) {
       return state.apply(request);
     }
-    JoinRequest join = JoinRequest.of(request);
+    JoinRequest join = JoinRequest.read(request.toJsonBytes());
     join.check();
     if (request.hasTextAt(FormationRequest.KEYS.name(), "type")) {
       ObjectValue keys = ObjectValue.of("files", offers.files());
