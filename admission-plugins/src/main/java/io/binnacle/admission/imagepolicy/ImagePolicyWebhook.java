@@ -61,7 +61,7 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
 
   @Override
   public void check() throws SpiException {
-    var _ = open();
+    open();
   }
 
   @Override

@@ -49,7 +49,7 @@ abstract sealed class WebhookAdmission implements Lifecycle, Checkable
 
   @Override
   public void check() throws SpiException {
-    var _ = context.webhookClient(settings.kubeConfigFile());
+    context.webhookClient(settings.kubeConfigFile());
     watchManifests();
   }
 

@@ -163,9 +163,7 @@ class MutatingAdmissionWebhookTest {
     for (String label : List.of("a", "c")) {
       ObjectValue namespace =
           Notation.object("{metadata: {name: team, labels: {" + label + ": b}}}");
-      var _ =
-          plugin.mutate(
-              Requests.create(GroupVersionResource.core("namespaces"), namespace), admission);
+      plugin.mutate(Requests.create(GroupVersionResource.core("namespaces"), namespace), admission);
     }
     assertThat(webhooks.received).hasSize(1);
     assertThat(webhooks.received.getFirst().text("request", "namespace")).contains("team");
@@ -185,7 +183,7 @@ class MutatingAdmissionWebhookTest {
     webhooks.called.clear();
 
     admission.isSecondRound = true;
-    var _ = plugin.mutate(creation().withObject(afterFirstRound), admission);
+    plugin.mutate(creation().withObject(afterFirstRound), admission);
 
     assertThat(webhooks.called).containsExactly("again");
     assertThat(admission.annotations)
@@ -197,11 +195,11 @@ class MutatingAdmissionWebhookTest {
     webhooks.store("a", "{url: again, reinvocationPolicy: IfNeeded}", "{url: once}");
     webhooks.answer("again", "{allowed: true}");
     webhooks.answer("once", "{allowed: true}");
-    var _ = mutate();
+    mutate();
     webhooks.called.clear();
 
     admission.isSecondRound = true;
-    var _ = plugin.mutate(creation().withObject(OBJECT.with("x", Value.of(1))), admission);
+    plugin.mutate(creation().withObject(OBJECT.with("x", Value.of(1))), admission);
 
     assertThat(webhooks.called).containsExactly("again");
   }
@@ -386,9 +384,9 @@ class MutatingAdmissionWebhookTest {
     webhooks.store("a", "{url: five, timeoutSeconds: 5}", "{url: usual}");
     webhooks.answer("five", "{allowed: true}");
     webhooks.answer("usual", "{allowed: true}");
-    var _ = mutate();
+    mutate();
     admission.remaining = Duration.ofSeconds(3);
-    var _ = mutate();
+    mutate();
     assertThat(webhooks.timeouts)
         .containsExactly(
             Duration.ofSeconds(5),
@@ -415,11 +413,11 @@ class MutatingAdmissionWebhookTest {
     webhooks.store("a", "{url: old}");
     webhooks.answer("old", "{allowed: true}");
     webhooks.answer("new", "{allowed: true}");
-    var _ = mutate();
+    mutate();
     webhooks.store("a", "{url: new}");
-    var _ = mutate();
+    mutate();
     webhooks.observer().removed(new ObjectKey("", "a"));
-    var _ = mutate();
+    mutate();
     assertThat(webhooks.called).containsExactly("old", "new");
   }
 
@@ -430,10 +428,10 @@ class MutatingAdmissionWebhookTest {
     webhooks.answer("kept", "{allowed: true}");
     webhooks.answer("gone", "{allowed: true}");
     webhooks.observer().restarted();
-    var _ = mutate();
+    mutate();
     webhooks.store("a", "{url: kept}");
     webhooks.observer().synced();
-    var _ = mutate();
+    mutate();
     assertThat(webhooks.called).containsExactly("kept", "gone", "kept");
   }
 

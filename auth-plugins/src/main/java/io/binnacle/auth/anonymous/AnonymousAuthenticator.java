@@ -48,7 +48,7 @@ public final class AnonymousAuthenticator implements Authenticator, Lifecycle, C
 
   @Override
   public void check() throws SpiException {
-    var _ = readRule();
+    readRule();
   }
 
   @Override

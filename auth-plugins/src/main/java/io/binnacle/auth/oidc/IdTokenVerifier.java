@@ -109,9 +109,9 @@ final class IdTokenVerifier {
   /// Like go-oidc, checks the types of standard claims even if nothing uses them.
   private static void checkTypes(RegisteredClaims claims) throws InvalidTokenException {
     for (String name : List.of("sub", "nonce", "at_hash")) {
-      var _ = claims.text(name);
+      claims.text(name);
     }
-    var _ = claims.time("iat");
+    claims.time("iat");
   }
 
   private void checkTime(RegisteredClaims claims) throws InvalidTokenException {

@@ -33,7 +33,7 @@ final class IssuerCheck {
     ValidatedField ca = issuer.field("certificateAuthority");
     if (!ca.isEmpty()) {
       try {
-        var _ = CertificatePool.parse(ca.text());
+        CertificatePool.parse(ca.text());
       } catch (CertificateException e) {
         ca.reportInvalid(String.valueOf(e.getMessage()), "\"<omitted>\"");
       }

@@ -56,7 +56,7 @@ public final class OidcAuthenticator implements Authenticator, Lifecycle, Checka
 
   @Override
   public void check() throws SpiException {
-    var _ = load();
+    load();
   }
 
   @Override
@@ -102,7 +102,7 @@ public final class OidcAuthenticator implements Authenticator, Lifecycle, Checka
       throw SpiException.misconfigured(INVALID + error);
     }
     for (JwtAuthenticator authenticator : changed.byIssuer().values()) {
-      var _ = authenticator.verifier().provider().keys();
+      authenticator.verifier().provider().keys();
     }
     return changed;
   }

@@ -78,7 +78,7 @@ public final class RequestHeaderAuthenticator implements Authenticator, Lifecycl
 
   @Override
   public void check() throws SpiException {
-    var _ = context.clientCertificateVerifier(configuration.clientCaFile());
+    context.clientCertificateVerifier(configuration.clientCaFile());
   }
 
   @Override

@@ -233,12 +233,11 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private static void label(ControllerClient client, ObjectKey secret, String day) {
     ObjectValue labels = ObjectValue.of(LegacyTokenValidator.LAST_USED, Value.of(day));
     try {
-      var _ =
-          client.patch(
-              GroupVersionResource.core("secrets"),
-              secret,
-              "",
-              Patch.merge(ObjectValue.of("metadata", ObjectValue.of("labels", labels))));
+      client.patch(
+          GroupVersionResource.core("secrets"),
+          secret,
+          "",
+          Patch.merge(ObjectValue.of("metadata", ObjectValue.of("labels", labels))));
     } catch (SpiException e) {
       LOG.atWarn()
           .addKeyValue("secret", secret)

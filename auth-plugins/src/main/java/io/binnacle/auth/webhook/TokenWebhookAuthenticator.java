@@ -64,7 +64,7 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
 
   @Override
   public void check() throws SpiException {
-    var _ = context.reviewClient(configuration.configFile());
+    context.reviewClient(configuration.configFile());
   }
 
   @Override

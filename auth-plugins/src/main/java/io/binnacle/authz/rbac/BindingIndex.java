@@ -100,14 +100,13 @@ final class BindingIndex {
   /// Returns each binding that concerns the user once.
   Set<RoleBinding> of(UserInfo user, String namespace) {
     Set<RoleBinding> bindings = new LinkedHashSet<>();
-    var _ =
-        search(
-            user,
-            namespace,
-            binding -> {
-              bindings.add(binding);
-              return Optional.<RoleBinding>empty();
-            });
+    search(
+        user,
+        namespace,
+        binding -> {
+          bindings.add(binding);
+          return Optional.<RoleBinding>empty();
+        });
     return bindings;
   }
 }

@@ -101,7 +101,7 @@ public final class WebhookAuthorizer implements Authorizer, Lifecycle, Checkable
 
   @Override
   public void check() throws SpiException {
-    var _ = context.reviewClient(kubeconfig);
+    context.reviewClient(kubeconfig);
   }
 
   @Override

@@ -148,9 +148,9 @@ class ServiceAccountAuthenticatorTest {
         };
     ServiceAccountAuthenticator authenticator = authenticator();
     Credentials credentials = credentials(token);
-    var _ = authenticator.authenticate(credentials, request);
+    authenticator.authenticate(credentials, request);
     notes.clear();
-    var _ = authenticator.authenticate(credentials, request);
+    authenticator.authenticate(credentials, request);
     return notes;
   }
 

@@ -152,7 +152,7 @@ class WebhookAuthorizerTest {
 
   @Test
   void callsWebhookWhenAllConditionsMatch() throws Exception {
-    var _ = authorizer(FailurePolicy.DENY, "true", "true").authorize(PODS);
+    authorizer(FailurePolicy.DENY, "true", "true").authorize(PODS);
     assertThat(sent).hasSize(1);
     assertThat(authorizer(FailurePolicy.DENY, "broken", "false").authorize(PODS))
         .as("one is false, whatever the other is")

@@ -49,7 +49,7 @@ final class CompactedRevision {
             .setCountOnly(true)
             .build();
     try {
-      var _ = client.readSerializable(read, deadline);
+      client.readSerializable(read, deadline);
       return false;
     } catch (StorageException e) {
       return switch (e.reason()) {

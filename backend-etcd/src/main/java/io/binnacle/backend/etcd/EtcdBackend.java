@@ -63,7 +63,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
 
   @Override
   public void check() throws SpiException {
-    var _ = config.tls().load();
+    config.tls().load();
   }
 
   @Override
@@ -198,7 +198,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
     tasks.forEach(Thread::interrupt);
     try {
       for (Thread task : tasks) {
-        var _ = task.join(STOP_TIMEOUT);
+        task.join(STOP_TIMEOUT);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -57,7 +57,7 @@ final class EtcdMaintenance implements Maintenance {
         CompactionRequest.newBuilder().setRevision(session.keyspace().toEtcd(revision)).build();
     try {
       // Repeating a compaction is safe.
-      var _ = session.client().read(Rpc.COMPACT, request, Deadline.usual());
+      session.client().read(Rpc.COMPACT, request, Deadline.usual());
     } catch (StorageException e) {
       if (e.reason() == Code.FUTURE_REVISION) {
         throw EtcdStore.futureRevision(
@@ -90,7 +90,7 @@ final class EtcdMaintenance implements Maintenance {
             revision,
             /* keysOnly= */ true,
             entry -> {
-              var _ = count.incrementAndGet();
+              count.incrementAndGet();
               if (entry.leaseId() != 0) {
                 leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
               }
@@ -164,7 +164,7 @@ final class EtcdMaintenance implements Maintenance {
   public void quota(long bytes) throws StorageException {
     Session session = backend.session();
     // The next commit must be checked against the size after the previous one.
-    var _ = usageAt(session, session.store().revision(Consistency.LOCAL));
+    usageAt(session, session.store().revision(Consistency.LOCAL));
     directory.saveQuota(bytes);
     session.usage().setQuota(bytes);
   }

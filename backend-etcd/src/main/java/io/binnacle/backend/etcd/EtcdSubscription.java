@@ -161,7 +161,7 @@ final class EtcdSubscription implements Subscription {
         if (response.isEmpty() && !closed) {
           Duration pause = needsProgress ? PROGRESS_RETRY : CHECK_INTERVAL;
           long nanos = Math.min(pause.toNanos(), progressDue.remaining().toNanos());
-          var _ = wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+          wakeUps.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         }
       }
     }

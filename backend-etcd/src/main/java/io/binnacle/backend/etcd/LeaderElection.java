@@ -109,7 +109,7 @@ final class LeaderElection {
       throw new StorageException(Code.NO_SPACE, "etcd grants no lease during its NOSPACE alarm");
     }
     if (register(queue) && !hasLease) {
-      var _ = LeaseCalls.grant(client, leaseId, TTL, Deadline.usual());
+      LeaseCalls.grant(client, leaseId, TTL, Deadline.usual());
     }
     return false;
   }

@@ -35,7 +35,7 @@ final class LeaseCalls {
 
   static void revoke(EtcdClient client, long id, Deadline deadline) throws StorageException {
     LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-    var _ = client.write(Rpc.LEASE_REVOKE, request, deadline);
+    client.write(Rpc.LEASE_REVOKE, request, deadline);
   }
 
   static Optional<Lease> find(EtcdClient client, long id, Deadline deadline)

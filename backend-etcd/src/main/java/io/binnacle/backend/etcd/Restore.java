@@ -67,9 +67,7 @@ final class Restore {
       write(backup.entries().stream().filter(entry -> entry.leaseId() == 0).toList());
       for (Map.Entry<Long, Long> lease : backup.leases().entrySet()) {
         long id = store.leaseIds().toEtcd(lease.getKey());
-        var _ =
-            LeaseCalls.grant(
-                client, id, Duration.ofMillis(lease.getValue()), Deadline.after(TIMEOUT));
+        LeaseCalls.grant(client, id, Duration.ofMillis(lease.getValue()), Deadline.after(TIMEOUT));
       }
       write(backup.entries().stream().filter(entry -> entry.leaseId() != 0).toList());
       List<RequestOp> finish = new ArrayList<>(prefix.activate(store, self));

@@ -124,7 +124,7 @@ final class StorePrefix {
             .addCompare(Requests.modRevisionIs(layout.restoreMarker(), 0))
             .addAllSuccess(activate(StoreRecord.create(StoreRecord.EMPTY_REVISION), self))
             .build();
-    var _ = client.write(Rpc.TXN, create, Deadline.usual());
+    client.write(Rpc.TXN, create, Deadline.usual());
   }
 
   /// Returns the operations that turn the prefix into a store. They also register the first server,

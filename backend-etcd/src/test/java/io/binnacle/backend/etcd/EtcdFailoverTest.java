@@ -100,16 +100,16 @@ class EtcdFailoverTest {
           etcd.signal(leader, "STOP");
           awaitWrites();
           long revision = a.store().revision(Consistency.LINEARIZABLE);
-          var _ = b.store().revision(Consistency.LINEARIZABLE);
+          b.store().revision(Consistency.LINEARIZABLE);
           for (RecordedChanges watch : watches) {
-            var _ = watch.upTo(revision);
+            watch.upTo(revision);
           }
           etcd.signal(leader, "CONT");
           awaitWrites();
         });
 
     Page stored = a.store().list(KeyRange.all(), ListOptions.latest());
-    var _ = b.store().revision(Consistency.LINEARIZABLE);
+    b.store().revision(Consistency.LINEARIZABLE);
     Map<Bytes, Long> revisions = new HashMap<>();
     stored.entries().forEach(entry -> revisions.put(entry.key(), entry.modRevision()));
     assertThat(revisions).containsAllEntriesOf(acknowledged);
@@ -160,7 +160,7 @@ class EtcdFailoverTest {
     RecordedChanges watch = RecordedChanges.after(a.store(), created);
     // Every member has the key once it has served a linearizable read.
     for (int i = 0; i < 10 * MEMBERS; i++) {
-      var _ = a.store().read(key, ReadOptions.latest());
+      a.store().read(key, ReadOptions.latest());
     }
 
     etcd.kill(0);
@@ -211,7 +211,7 @@ class EtcdFailoverTest {
       }
     }
     for (Future<?> writer : writers) {
-      var _ = writer.get();
+      writer.get();
     }
   }
 

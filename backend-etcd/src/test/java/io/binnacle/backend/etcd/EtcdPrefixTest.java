@@ -230,7 +230,7 @@ class EtcdPrefixTest {
             .addSuccess(
                 Requests.put(text("/old/binnacle/restored/0"), ByteString.fromHex(revisions)))
             .build();
-    var _ = other.write(Rpc.TXN, batch, Deadline.usual());
+    other.write(Rpc.TXN, batch, Deadline.usual());
     writeDirectly(
         Requests.put(
             text("/old/binnacle/store"),

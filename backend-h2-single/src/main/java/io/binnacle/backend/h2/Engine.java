@@ -140,7 +140,7 @@ final class Engine {
     if (!Files.exists(tablesFile) && Journal.exists(journalDirectory)) {
       // New tables can only be filled from a journal that still has its first frame. This fails if
       // it does not.
-      var _ = Journal.verify(journalDirectory, tablesFile, Journal.NONE_APPLIED);
+      Journal.verify(journalDirectory, tablesFile, Journal.NONE_APPLIED);
     }
     if (!Files.exists(tablesFile)) {
       // Created first: tables without this directory are the result of a restore.

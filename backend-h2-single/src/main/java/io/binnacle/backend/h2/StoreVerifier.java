@@ -73,7 +73,7 @@ final class StoreVerifier {
         tables.checkRestoreFinished();
       }
       Tables.Metadata metadata = tables.metadata();
-      var _ = tables.leases(); // Fails if they cannot be read.
+      tables.leases(); // Fails if they cannot be read.
       cleanedRevision = metadata.cleanedRevision();
       lastRevision = Math.max(Engine.FIRST_REVISION, cleanedRevision);
       verifyRows(tables, metadata.revision());

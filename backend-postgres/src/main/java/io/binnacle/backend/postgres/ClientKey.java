@@ -53,7 +53,7 @@ final class ClientKey {
   private static boolean isKey(String base64, String algorithm) {
     try {
       byte[] encoded = Base64.getMimeDecoder().decode(base64);
-      var _ = KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
+      KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       return true;
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return false;

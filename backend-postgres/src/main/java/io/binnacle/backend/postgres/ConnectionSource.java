@@ -1,10 +1,5 @@
 package io.binnacle.backend.postgres;
 
-import java.util.ArrayList;
-import org.postgresql.core.BaseConnection;
-import java.util.Collections;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -15,12 +10,17 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.ds.PGSimpleDataSource;
-import org.postgresql.util.HostSpec;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
+import org.postgresql.util.HostSpec;
 
 /// Opens connections to the configured database, with the settings that the store depends on.
 /// Thread-safe.
@@ -200,7 +200,7 @@ final class ConnectionSource extends PGSimpleDataSource {
   /// @throws SpiException when the password or the client key cannot be used
   void check() throws SpiException {
     if (passwordFile.isPresent()) {
-      var _ = password(passwordFile.get());
+      password(passwordFile.get());
     }
     String key = getSslKey();
     if (key != null && !key.isEmpty()) {

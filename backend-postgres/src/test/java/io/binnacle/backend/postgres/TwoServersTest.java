@@ -211,7 +211,7 @@ class TwoServersTest {
                 release.join();
               }
             };
-        var _ = threads.submit(() -> a.maintenance().snapshot(stalled));
+        threads.submit(() -> a.maintenance().snapshot(stalled));
       }
       try {
         eventually(() -> blocked.getCount() == 0);

@@ -22,7 +22,7 @@ class VerificationTest {
           .hasMessageContaining("sslrootcert=FILE")
           .hasMessageContaining("sslmode=disable");
 
-      var _ = servers.start(withUrl(local, url + "&sslmode=disable"), "b");
+      servers.start(withUrl(local, url + "&sslmode=disable"), "b");
       assertThat(TestDatabase.number(local, "SELECT count(*) FROM binnacle_state")).isOne();
     }
   }

@@ -25,7 +25,7 @@ public class AwaitForSignal {
 
   /// Waits until there was a signal since the last wait.
   public void await() throws InterruptedException {
-    var _ = signals.take();
+    signals.take();
   }
 
   /// Waits until there was a signal since the last wait, or the time is over.
@@ -37,7 +37,7 @@ public class AwaitForSignal {
 
   /// Wakes the thread that waits, or else ends its next wait at once.
   public void signal() {
-    var _ = signals.offer(true);
+    signals.offer(true);
   }
 
   @Override

@@ -147,7 +147,7 @@ record DamageCase(Role role, StoreFile file, FileDamage damage, State state, Seq
     Thread.ofPlatform().daemon().start(join);
     try {
       supervise(cluster.members(), victim, () -> assertThat(join).isDone());
-      var _ = join.get();
+      join.get();
     } finally {
       join.cancel(/* mayInterruptIfRunning= */ true);
     }

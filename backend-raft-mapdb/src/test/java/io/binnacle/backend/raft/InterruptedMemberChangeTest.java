@@ -211,12 +211,11 @@ class InterruptedMemberChangeTest {
     String former = cluster.leader();
     RaftBackend leader = cluster.member(former);
     ReplicationBarrier barrier = barrierAt(1);
-    var _ =
-        threads.submit(
-            () -> {
-              ClusterTest.put(leader, "/uncommitted", "1");
-              return null;
-            });
+    threads.submit(
+        () -> {
+          ClusterTest.put(leader, "/uncommitted", "1");
+          return null;
+        });
     barrier.awaitRejections(1);
     cluster.stop(former);
     barrier.lift();

@@ -65,8 +65,7 @@ final class RaftKillTarget {
 
         // An older value, which may have moved to a file meanwhile.
         Bytes older = Bytes.utf8(prefix + i / 2 % KEYS);
-        var _ =
-            checkedNumber(store.store().read(older, ReadOptions.latest()).entry().orElseThrow());
+        checkedNumber(store.store().read(older, ReadOptions.latest()).entry().orElseThrow());
       }
     } catch (StorageException | RuntimeException e) {
       System.err.println(e);

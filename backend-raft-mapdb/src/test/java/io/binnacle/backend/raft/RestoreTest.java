@@ -120,7 +120,7 @@ class RestoreTest {
 
     assertThat(onDiskHalfway).hasValueGreaterThan(half * 9L / 10);
     ByteArrayOutputStream salvaged = new ByteArrayOutputStream();
-    var _ = backend().maintenance().salvage(salvaged);
+    backend().maintenance().salvage(salvaged);
     assertThat(salvaged.toByteArray()).isEqualTo(backup);
   }
 

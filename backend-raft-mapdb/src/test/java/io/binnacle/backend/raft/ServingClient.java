@@ -37,10 +37,8 @@ final class ServingClient implements AutoCloseable {
       try {
         Change put = new Change.Put(KEY, Bytes.utf8(Integer.toString(i)), 0);
         store.commit(new Commit(List.of(), List.of(put), Deadline.usual()));
-        var _ =
-            store.read(
-                KEY,
-                new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), Deadline.usual()));
+        store.read(
+            KEY, new ReadOptions(Consistency.LINEARIZABLE, OptionalLong.empty(), Deadline.usual()));
         served.incrementAndGet();
       } catch (StorageException e) {
         failed.incrementAndGet();

@@ -25,9 +25,7 @@ class SharedValuesTest {
       Bytes key = Bytes.utf8("/a");
       Bytes value = Bytes.utf8("1");
 
-      var _ =
-          store.commit(
-              new Commit(List.of(), List.of(new Change.Put(key, value, 0)), Deadline.usual()));
+      store.commit(new Commit(List.of(), List.of(new Change.Put(key, value, 0)), Deadline.usual()));
 
       assertThat(store.read(key, ReadOptions.latest()).entry().orElseThrow().value())
           .isSameAs(value);

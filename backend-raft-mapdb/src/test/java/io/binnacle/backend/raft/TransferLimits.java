@@ -30,7 +30,7 @@ record TransferLimits(long disk, long core) {
     byte[] megabyte = new byte[1 << 20];
     new Random(1).nextBytes(megabyte);
     // The first run is mostly the JVM's warm-up, and would make the limit look low.
-    var _ = cryptoSpeed(megabyte);
+    cryptoSpeed(megabyte);
     return new TransferLimits(
         writeSpeed(directory, megabyte, snapshotBytes >> 20), cryptoSpeed(megabyte));
   }

@@ -180,7 +180,7 @@ class ValuesInFilesTest {
 
   private void commit(List<Condition> conditions, Bytes key, Bytes value) throws StorageException {
     List<Change> put = List.of(new Change.Put(key, value, 0));
-    var _ = cluster.member("a").store().commit(new Commit(conditions, put, Deadline.usual()));
+    cluster.member("a").store().commit(new Commit(conditions, put, Deadline.usual()));
   }
 
   private void compact() throws StorageException {

@@ -61,7 +61,7 @@ class OldestVersionWorkloadsTest {
 
   @Test
   void aDeploymentSettlesWithoutCountingTerminatingPods() {
-    var _ = cluster.create(apps("deployments"), WORKLOAD.formatted("web"));
+    cluster.create(apps("deployments"), WORKLOAD.formatted("web"));
 
     eventually(
         "it counts its pod",
@@ -85,17 +85,16 @@ class OldestVersionWorkloadsTest {
             .object("template")
             .orElseThrow()
             .withAt(Value.of("w"), "spec", "workloadRef", "name");
-    var _ =
-        cluster.create(
-            REVISIONS,
-            """
+    cluster.create(
+        REVISIONS,
+        """
         metadata: {name: %1$s-1, labels: {app: %1$s, controller-revision-hash: "1"}}
         revision: 1
         data: {spec: {template: %2$s}}
         """
-                .formatted(resource, JsonWriter.text(template)));
+            .formatted(resource, JsonWriter.text(template)));
 
-    var _ = cluster.create(apps(resource), WORKLOAD.formatted(resource));
+    cluster.create(apps(resource), WORKLOAD.formatted(resource));
 
     eventually(
         "it is reconciled",
@@ -111,10 +110,9 @@ class OldestVersionWorkloadsTest {
 
   @Test
   void aSuspendedJobKeepsItsStartTimeButGetsANewDeadline() {
-    var _ =
-        cluster.create(
-            JOBS,
-            """
+    cluster.create(
+        JOBS,
+        """
         metadata: {name: work}
         spec:
           activeDeadlineSeconds: 600
@@ -123,12 +121,12 @@ class OldestVersionWorkloadsTest {
     eventually("it runs", () -> job().integer("status", "active").isPresent());
     Optional<String> start = job().text("status", "startTime");
 
-    var _ = cluster.patch(JOBS, "work", "", "spec: {suspend: true}");
+    cluster.patch(JOBS, "work", "", "spec: {suspend: true}");
     eventually("it is suspended", () -> Conditions.isTrue(AnyObject.of(job()), "Suspended"));
     assertThat(job().text("status", "startTime")).isPresent().isEqualTo(start);
 
     cluster.advance(Duration.ofMinutes(11));
-    var _ = cluster.patch(JOBS, "work", "", "spec: {suspend: false}");
+    cluster.patch(JOBS, "work", "", "spec: {suspend: false}");
     eventually("it runs again", () -> job().integer("status", "active").isPresent());
     assertThat(job().text("status", "startTime")).isPresent().isNotEqualTo(start);
   }

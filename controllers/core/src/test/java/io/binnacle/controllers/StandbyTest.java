@@ -131,7 +131,7 @@ class StandbyTest {
               return new Response.Content(200, "application/json", "{}".getBytes(UTF_8));
             });
     for (ObjectKey key : queued) {
-      var _ = controller.reconcile(key, client);
+      controller.reconcile(key, client);
     }
   }
 

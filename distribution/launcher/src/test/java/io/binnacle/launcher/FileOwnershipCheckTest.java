@@ -36,7 +36,7 @@ class FileOwnershipCheckTest {
   })
   void stickyBitProtectsOnlyTheEntriesOfAParent(String parentMode, String mode, String weak)
       throws IOException {
-    var _ = directory("parent", parentMode);
+    directory("parent", parentMode);
     assertThat(FileOwnershipCheck.findWeakness(directory("parent/child", mode)).orElse(null))
         .isEqualTo(weak == null ? null : root.resolve(weak) + " is writable by all users");
   }

@@ -35,7 +35,7 @@ final class ContinuousClient implements AutoCloseable {
       try (ApiClient client = ApiClient.of(kubeconfig)) {
         for (int i = 0; i < WRITES_PER_CONNECTION; i++) {
           LockSupport.parkNanos(PAUSE.toNanos());
-          var _ = client.post("/api/v1/namespaces/default/configmaps", CONFIG_MAP).object();
+          client.post("/api/v1/namespaces/default/configmaps", CONFIG_MAP).object();
           writes.incrementAndGet();
         }
       } catch (SpiException | RuntimeException e) {

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Clusters with default settings lose their disks, and come back by
-/// `docs/operations/recovery.md`.
+/// Clusters with default settings lose their disks, and come back by `docs/operations/recovery.md`.
 class DisasterRecoveryIT {
   private static final String OBJECTS = "/api/v1/namespaces/default/";
   private static final String THREE_SERVERS = "three servers";
@@ -206,15 +205,14 @@ class DisasterRecoveryIT {
             .map(each -> each.getKey() + "=127.0.0.1:" + each.getValue())
             .collect(Collectors.joining(","));
     for (String name : ports.keySet()) {
-      var _ =
-          start(
-              with(
-                  schedule,
-                  "--name=" + name,
-                  "--data-dir=lost/" + name,
-                  "--peer-port=" + ReservedPorts.next(),
-                  "--servers=" + servers,
-                  "--cluster-secret-file=" + secret));
+      start(
+          with(
+              schedule,
+              "--name=" + name,
+              "--data-dir=lost/" + name,
+              "--peer-port=" + ReservedPorts.next(),
+              "--servers=" + servers,
+              "--cluster-secret-file=" + secret));
     }
     for (JarProcess server : running) {
       server.readyLine();

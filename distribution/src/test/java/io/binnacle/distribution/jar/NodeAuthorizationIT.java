@@ -94,7 +94,7 @@ class NodeAuthorizationIT {
         JarProcess.start(
             JarProcess.java(), folder, JarServer.WITHOUT_CONTROLLERS, words.toArray(String[]::new));
     servers.add(server);
-    var _ = server.readyLine();
+    server.readyLine();
     return server;
   }
 

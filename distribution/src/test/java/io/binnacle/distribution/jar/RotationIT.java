@@ -179,13 +179,13 @@ class RotationIT {
   private void restart(String name) throws Exception {
     String[] words = Objects.requireNonNull(commandLines.get(name)).toArray(String[]::new);
     nodes.put(name, JarProcess.start(JarProcess.java(), folder, ENVIRONMENT, words));
-    var _ = node(name).readyLine();
+    node(name).readyLine();
   }
 
   /// The death of a leader would delay writes, whatever the certificates are.
   private void killC() throws Exception {
     try (ApiClient admin = ApiClient.of(kubeconfig("a"))) {
-      var _ = admin.post("/binnacle/members/a/lead", ObjectValue.empty()).object();
+      admin.post("/binnacle/members/a/lead", ObjectValue.empty()).object();
     }
     node("c").close();
   }
@@ -242,7 +242,7 @@ class RotationIT {
 
   private void send(String method, String path, String yaml) throws Exception {
     try (ApiClient admin = ApiClient.of(kubeconfig("a"))) {
-      var _ = admin.send(method, path, "application/yaml", yaml).object();
+      admin.send(method, path, "application/yaml", yaml).object();
     }
   }
 

@@ -68,7 +68,7 @@ class SharedHeapIT {
       assertThat(create(other, "small", 1)).isEqualTo(201);
       assertThat(request("DELETE", filler + CONFIG_MAPS + "/large-0", "")).isEqualTo(200);
 
-      var _ = api.call("DELETE", "/" + fork.text("id").orElseThrow());
+      api.call("DELETE", "/" + fork.text("id").orElseThrow());
       for (int i = 0; i < filled / 2; i++) {
         String name = "large-" + i;
         eventually(() -> create(other, name, LARGE) == 201);

@@ -56,7 +56,7 @@ final class DeepBodyDispatcher implements OperationDispatcher {
       if (received.parsed().isPresent()) {
         RequestTrace.completed(STEP);
       } else {
-        var _ = checked(received.read());
+        checked(received.read());
       }
       return received;
     }

@@ -5,9 +5,9 @@ import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
-import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.core.metrics.MetricWithFixedMetadata;
 import io.prometheus.metrics.core.metrics.Summary;
+import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.time.Duration;
@@ -50,12 +50,11 @@ final class PrefixedMeters implements Meters {
 
   @Override
   public void counter(String name, DoubleSupplier total, String... tags) {
-    var _ =
-        series(
-            CounterWithCallback.class,
-            exported(name, "_total"),
-            tags,
-            () -> CounterWithCallback.builder().callback(row -> row.call(total.getAsDouble())));
+    series(
+        CounterWithCallback.class,
+        exported(name, "_total"),
+        tags,
+        () -> CounterWithCallback.builder().callback(row -> row.call(total.getAsDouble())));
   }
 
   @Override
@@ -84,12 +83,11 @@ final class PrefixedMeters implements Meters {
 
   @Override
   public void gauge(String name, DoubleSupplier value, String... tags) {
-    var _ =
-        series(
-            GaugeWithCallback.class,
-            exported(name, ""),
-            tags,
-            () -> GaugeWithCallback.builder().callback(row -> row.call(value.getAsDouble())));
+    series(
+        GaugeWithCallback.class,
+        exported(name, ""),
+        tags,
+        () -> GaugeWithCallback.builder().callback(row -> row.call(value.getAsDouble())));
   }
 
   @Override

@@ -223,7 +223,7 @@ public final class StorageMetrics {
     }
 
     private void add(Count count, int amount) {
-      var _ = readWaits();
+      readWaits();
       counts.addAndGet(count.ordinal(), amount);
     }
 

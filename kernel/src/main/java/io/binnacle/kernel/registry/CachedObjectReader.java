@@ -86,7 +86,7 @@ public final class CachedObjectReader implements ObjectReader, AutoCloseable {
     this.catalog = catalog;
     this.time = time;
     this.pauseEnd = time.idleCondition(lock);
-    var _ = loaded.thenAccept(this::onLoaded);
+    loaded.thenAccept(this::onLoaded);
   }
 
   private void onLoaded(ObjectStore loaded) {

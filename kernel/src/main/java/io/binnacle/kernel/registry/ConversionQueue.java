@@ -151,7 +151,7 @@ final class ConversionQueue {
   /// Adds all objects at a revision, and drops the waiting changes up to it.
   void load(long revision, List<ObjectVersion> stored) {
     // Stores the applied revision now: with a `Load` in the queue it can no longer be computed.
-    var _ = appliedRevision();
+    appliedRevision();
     add(new Load(revision, stored));
   }
 
@@ -242,7 +242,7 @@ final class ConversionQueue {
               StorageException.Code.TIMEOUT,
               "the objects of " + resource + " were not converted in time");
         }
-        var _ = changed.awaitNanos(remaining);
+        changed.awaitNanos(remaining);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -366,7 +366,7 @@ final class ConversionQueue {
   /// Drops the changes that have not been converted.
   void close() {
     // Stores the applied revision: later calls return it.
-    var _ = appliedRevision();
+    appliedRevision();
     lock.lock();
     try {
       closed = true;

@@ -106,7 +106,7 @@ final class DerivedFormsCache {
   private void scheduleCheck() {
     if (!scheduled && !queue.isEmpty()) {
       scheduled = true;
-      var _ = timer.runAfter(PERIOD_NANOS, this::dropUnused);
+      timer.runAfter(PERIOD_NANOS, this::dropUnused);
     }
   }
 

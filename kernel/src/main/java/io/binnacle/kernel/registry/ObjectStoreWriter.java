@@ -81,8 +81,7 @@ final class ObjectStoreWriter {
         } catch (ApiException gone) {
           // The CustomResourceDefinition has been deleted meanwhile, together with the objects that
           // existed then. Nothing else would ever delete this one.
-          var _ =
-              committer.commitDeletion(resource, key, committed.revision(), List.of(), deadline);
+          committer.commitDeletion(resource, key, committed.revision(), List.of(), deadline);
           throw gone;
         }
         yield Optional.of(encoded.write().version(committed.revision()).toServed(current));

@@ -166,7 +166,7 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
     }
     String prefix = StorageKeys.prefix(resource);
     // Asks the key services for all keys, so that no change waits for them below.
-    var _ = listAll(prefix);
+    listAll(prefix);
     applying.lock();
     try {
       reloadResource(prefix, List.of(cache));

@@ -1,25 +1,25 @@
 package io.binnacle.kernel.access;
 
-import io.binnacle.spi.authorization.Decision;
-import io.binnacle.spi.authorization.Authorizer;
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.binnacle.apimachinery.error.FailureSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.apimachinery.error.FailureSource;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.authorization.AccessRequest;
+import io.binnacle.spi.authorization.Authorizer;
+import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ImpersonationTest {
@@ -326,7 +326,7 @@ class ImpersonationTest {
           return new Decision.Allow("");
         };
 
-    var _ = impersonate(authorizer, ALICE, as("bob", "Uid", "7"), filter);
+    impersonate(authorizer, ALICE, as("bob", "Uid", "7"), filter);
 
     assertThat(versions).containsExactly(version, "v1");
   }

@@ -74,9 +74,8 @@ class DeepBodyDispatcherTest {
             });
     RequestTrace trace = new RequestTrace();
     Map<String, String> annotations = new ConcurrentHashMap<>();
-    var _ =
-        AuditAnnotations.during(
-            annotations::put, () -> trace.during(() -> dispatcher.dispatch(create)));
+    AuditAnnotations.during(
+        annotations::put, () -> trace.during(() -> dispatcher.dispatch(create)));
     assertThat(annotations).containsEntry("decision", "allow");
     assertThat(trace.steps())
         .extracting(RequestTrace.Step::name)

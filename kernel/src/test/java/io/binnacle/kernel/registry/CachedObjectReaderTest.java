@@ -239,7 +239,7 @@ class CachedObjectReaderTest {
         CachedObjectReader objects = readerOf(registry, () -> MadeUpResource.CATALOG)) {
       registry.create("ns/a", "1");
       registry.create("ns/b", "2");
-      var _ = objects.follow(GIZMOS, observer);
+      objects.follow(GIZMOS, observer);
       observer.expect("a=1", "b=2", "synced");
 
       registry.delete("ns/a");

@@ -96,7 +96,7 @@ class FileValuesTest {
 
   private void failLoad(int number) {
     // The cache must have received the earlier changes, whose loads do not count.
-    var _ = fixture.list(new ListVersion.Latest(), "none");
+    fixture.list(new ListVersion.Latest(), "none");
     loads.set(0);
     failing = load -> load == number;
   }
@@ -135,7 +135,7 @@ class FileValuesTest {
       fixture.put("ns/a", true, "new " + i);
     }
     fixture.create("ns/later", "new");
-    var _ = cached(GIZMOS, "ns/later");
+    cached(GIZMOS, "ns/later");
     loads.set(0);
 
     ResourceSnapshot old = fixture.store.snapshot(GIZMOS, new ListVersion.Exact(revision), soon());
@@ -151,7 +151,7 @@ class FileValuesTest {
     for (int i = 0; i < 3; i++) {
       fixture.put("ns/a", true, i + "x".repeat(1 << 20));
     }
-    var _ = cached(GIZMOS, "ns/a");
+    cached(GIZMOS, "ns/a");
     int watches = fixture.backend.watchesBegun.get();
 
     fixture.watch("", _ -> true, new WatchStart.After(first)).close();
@@ -210,7 +210,7 @@ class FileValuesTest {
       long changed = fixture.put("ns/a", true, "two").revision();
 
       assertThat(events(other, 1)).containsExactly("MODIFIED ns/a=two @" + changed);
-      var _ = cached(GIZMOS, "ns/a");
+      cached(GIZMOS, "ns/a");
       Watcher.Batch last = failed.poll(1, TimeUnit.MINUTES);
       assertThat(last.failure().orElseThrow().status().code()).isEqualTo(500);
       assertThat(last.revision()).isEqualTo(created);

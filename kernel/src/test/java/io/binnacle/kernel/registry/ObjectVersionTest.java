@@ -133,7 +133,7 @@ class ObjectVersionTest {
   void objectsWithEqualLabelsShareThem() {
     String json = "{\"metadata\":{\"labels\":{\"app\":\"web\",\"tier\":\"front\"}}}";
     // The parser shares a subtree once it has recurred.
-    var _ = load(json, 1);
+    load(json, 1);
     assertThat(load(json, 2).labels()).isSameAs(load(json, 3).labels());
     assertThat(load(json.replace("web", "db"), 3).labels().text("app")).hasValue("db");
   }
@@ -210,7 +210,7 @@ class ObjectVersionTest {
     AtomicInteger encoded = new AtomicInteger();
     for (int i = 0; i < 1_000; i++) {
       ObjectVersion other = load("{\"data\":{\"a\":\"" + "x".repeat(100) + "\"}}", i);
-      var _ = other.value();
+      other.value();
       assertThat(other.value().text("data", "a")).hasValue("x".repeat(100));
       assertThat(formsCache.bytes()).isLessThanOrEqualTo(LIMIT);
       assertThat(hot.encoded("bytes", _ -> new byte[] {(byte) encoded.incrementAndGet()}))

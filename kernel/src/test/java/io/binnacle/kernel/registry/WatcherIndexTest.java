@@ -66,9 +66,9 @@ class WatcherIndexTest {
   @Test
   void aChangeIsTestedOnlyByTheWatchersOfItsNodeAndItsName() throws Exception {
     for (int i = 0; i < 500; i++) {
-      var _ = watch("", NODE_NAME, "other-" + i);
-      var _ = watch("a", "metadata.name", "other-" + i);
-      var _ = watch("other-" + i, NODE_NAME, "node");
+      watch("", NODE_NAME, "other-" + i);
+      watch("a", "metadata.name", "other-" + i);
+      watch("other-" + i, NODE_NAME, "node");
     }
     Watcher ofNode = watch("", NODE_NAME, "node");
     Watcher ofName = watch("a", "metadata.name", "web");

@@ -67,10 +67,10 @@ class RequestMeterTest {
   @Test
   void aDeprecatedApiIsMarkedOnceItWasUsed() {
     String name = "apiserver_requested_deprecated_apis";
-    var _ = measure("GET", GIZMOS, content(200, "application/json", 2));
-    var _ = measure("GET", "/api/v1/relics", content(401, "application/json", 2));
-    var _ = measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
-    var _ = measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
+    measure("GET", GIZMOS, content(200, "application/json", 2));
+    measure("GET", "/api/v1/relics", content(401, "application/json", 2));
+    measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
+    measure("GET", "/api/v1/antiques", content(200, "application/json", 2));
     assertThat(lines(name))
         .containsExactly(
             name
@@ -97,7 +97,7 @@ class RequestMeterTest {
     Response answer =
         measure("GET", GIZMOS, new Response.Watch(200, "application/json", List.of(), events));
     try (WatchBody body = ((Response.Watch) answer).body()) {
-      var _ = body.take();
+      body.take();
       assertThat(lines("apiserver_longrunning_requests{"))
           .singleElement()
           .asString()

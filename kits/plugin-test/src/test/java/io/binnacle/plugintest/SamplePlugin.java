@@ -145,11 +145,10 @@ public final class SamplePlugin implements Plugin {
       if (key.name().equals("bug")) {
         throw new IllegalStateException("bug in reconcile");
       }
-      var _ =
-          client.create(
-              GroupVersionResource.core("configmaps"),
-              key.namespace(),
-              ObjectValue.empty().withAt(Value.of(key.name()), "metadata", "name"));
+      client.create(
+          GroupVersionResource.core("configmaps"),
+          key.namespace(),
+          ObjectValue.empty().withAt(Value.of(key.name()), "metadata", "name"));
       return new Result.Done();
     }
   }

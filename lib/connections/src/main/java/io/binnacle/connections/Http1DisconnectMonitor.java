@@ -73,7 +73,7 @@ public final class Http1DisconnectMonitor implements AutoCloseable {
       }
       if (!hasLeft()) {
         if (mayRead()) {
-          var _ = endPoint.tryFillInterested(Callback.from(() -> checkLater(onLeft)));
+          endPoint.tryFillInterested(Callback.from(() -> checkLater(onLeft)));
         }
         // A connection that has closed just now does not call back.
         if (endPoint.isOpen()) {
@@ -91,7 +91,7 @@ public final class Http1DisconnectMonitor implements AutoCloseable {
     isClosed = true;
     if (isStarted) {
       // Jetty would close a connection on which a read is pending.
-      var _ = endPoint.getFillInterest().fillable();
+      endPoint.getFillInterest().fillable();
     }
     if (nextRequest.hasRemaining()) {
       connection.onUpgradeTo(nextRequest);

@@ -94,7 +94,7 @@ class FileWatcherTest {
   @Test
   void reportsWhetherTheContentOfFilesIsLoaded() throws Exception {
     Path file = Files.writeString(directory.resolve("n"), "1");
-    var _ = number(file);
+    number(file);
     List<Path> asked = List.of(directory.resolve("x/../n"));
     Files.writeString(file, "2");
     assertThat(watcher.hasLoaded(asked)).isFalse();

@@ -93,7 +93,7 @@ public final class RequestMemory implements AutoCloseable {
 
   /// Takes back a part of the results.
   public void release(long bytes) {
-    var _ = tryReserve(-bytes);
+    tryReserve(-bytes);
   }
 
   /// Enlarges the workspace to at least this size.
@@ -116,7 +116,7 @@ public final class RequestMemory implements AutoCloseable {
   }
 
   private synchronized void shrinkTo(long mostResults, long mostWorkspace) {
-    var _ = tryResize(Math.min(results, mostResults), Math.min(workspace, mostWorkspace));
+    tryResize(Math.min(results, mostResults), Math.min(workspace, mostWorkspace));
   }
 
   /// Waits without this monitor, so that other threads of the request can release memory.

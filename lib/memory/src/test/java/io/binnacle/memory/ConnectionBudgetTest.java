@@ -32,7 +32,7 @@ final class ConnectionBudgetTest {
 
   private void flood(int connections) {
     for (int i = 0; i < connections; i++) {
-      var _ = open("flood");
+      open("flood");
     }
   }
 
@@ -69,7 +69,7 @@ final class ConnectionBudgetTest {
 
   @Test
   void aFloodFromOneAddressSparesASlowClientAtAnother() {
-    var _ = open("slow", "192.0.2.2");
+    open("slow", "192.0.2.2");
     flood(10 * SLOTS);
 
     assertThat(closed).containsOnly("flood");

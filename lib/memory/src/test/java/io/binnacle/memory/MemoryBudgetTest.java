@@ -27,12 +27,11 @@ class MemoryBudgetTest {
   }
 
   private static void run(RequestMemory memory, Runnable work) {
-    var _ =
-        memory.during(
-            () -> {
-              work.run();
-              return memory;
-            });
+    memory.during(
+        () -> {
+          work.run();
+          return memory;
+        });
   }
 
   @Test

@@ -35,7 +35,7 @@ class ParsedObjectCacheTest {
 
     Polling.eventually(
         () -> {
-          var _ = ParsedObjectCache.of(Bytes.utf8("another"));
+          ParsedObjectCache.of(Bytes.utf8("another"));
           System.gc();
           return result.get() == null;
         });

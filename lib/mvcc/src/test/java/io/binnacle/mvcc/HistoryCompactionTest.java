@@ -82,7 +82,7 @@ class HistoryCompactionTest {
   private void runForHours(HistoryCompaction compaction, int hours) throws StorageException {
     for (int hour = 0; hour < hours; hour++) {
       List<Change> put = List.of(new Change.Put(KEY, KEY, 0));
-      var _ = store.store().commit(new Commit(List.of(), put, Deadline.usual()));
+      store.store().commit(new Commit(List.of(), put, Deadline.usual()));
       nanos += Duration.ofHours(1).toNanos();
       compaction.compactIfDue();
     }

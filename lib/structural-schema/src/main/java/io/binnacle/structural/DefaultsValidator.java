@@ -156,7 +156,7 @@ public final class DefaultsValidator {
         object.has("apiVersion") ? object : object.with("apiVersion", Value.of("validation/v1"));
     String prefix = "must result in valid metadata: ";
     try {
-      var _ = withDecodedMetadata(object, place.schema());
+      withDecodedMetadata(object, place.schema());
     } catch (MalformedMetadataException malformed) {
       errors.add(
           FieldError.invalid(defaultPath, GoValues.errorText(value), prefix + malformed.error()));

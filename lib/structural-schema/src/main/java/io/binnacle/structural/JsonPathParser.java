@@ -70,7 +70,7 @@ public final class JsonPathParser {
   /// Returns why a path is malformed; empty if it is not.
   public static Optional<String> syntaxError(String path) {
     try {
-      var _ = parse(path);
+      parse(path);
       return Optional.empty();
     } catch (JsonPathException malformed) {
       return Optional.of(String.valueOf(malformed.getMessage()));

@@ -61,7 +61,7 @@ public final class Timeouts {
           add(
               TimeUnit.NANOSECONDS.convert(time),
               () -> future.completeExceptionally(new TimeoutException()));
-      var _ = future.whenComplete((_, _) -> PENDING.remove(timeout));
+      future.whenComplete((_, _) -> PENDING.remove(timeout));
     }
     return future;
   }

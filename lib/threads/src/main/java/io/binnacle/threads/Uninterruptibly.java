@@ -43,26 +43,24 @@ public final class Uninterruptibly {
   }
 
   public static void join(Thread thread) {
-    var _ =
-        await(
-            () -> {
-              thread.join();
-              return true;
-            });
+    await(
+        () -> {
+          thread.join();
+          return true;
+        });
   }
 
   /// Repeats the write if an interrupt has closed its channel.
   public static void write(Write write) throws IOException {
-    var _ =
-        await(
-            () -> {
-              try {
-                write.run();
-                return true;
-              } catch (ClosedByInterruptException e) {
-                Thread.interrupted();
-                throw new InterruptedException();
-              }
-            });
+    await(
+        () -> {
+          try {
+            write.run();
+            return true;
+          } catch (ClosedByInterruptException e) {
+            Thread.interrupted();
+            throw new InterruptedException();
+          }
+        });
   }
 }

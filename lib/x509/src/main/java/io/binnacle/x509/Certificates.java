@@ -35,7 +35,7 @@ public final class Certificates {
   static X509Certificate decode(PemBlock block) throws CertificateException {
     byte[] der = block.content().unsafeArray();
     // The JDK would also parse PEM within the block, and ignore trailing data.
-    var _ = Der.sequenceOf(der);
+    Der.sequenceOf(der);
     return (X509Certificate)
         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
   }
@@ -43,7 +43,7 @@ public final class Certificates {
   /// Returns Go's error for a block that is not a certificate; empty if it is one.
   static Optional<String> error(PemBlock block) {
     try {
-      var _ = ParsedCertificate.parse(block.content().unsafeArray());
+      ParsedCertificate.parse(block.content().unsafeArray());
       return Optional.empty();
     } catch (CertificateException malformed) {
       return Optional.of(String.valueOf(malformed.getMessage()));

@@ -41,7 +41,7 @@ public final class Csr {
   private Csr(Der request) throws CertificateParsingException {
     Der info = request.next(Der.SEQUENCE);
     signedPart = info.encoded();
-    var _ = info.next(Der.INTEGER); // The version.
+    info.next(Der.INTEGER); // The version.
     subject = DistinguishedName.read(info.next(Der.SEQUENCE));
     encodedKey = info.next(Der.SEQUENCE).encoded();
     publicKey = SubjectPublicKeyInfo.getInstance(encodedKey);
@@ -104,13 +104,13 @@ public final class Csr {
       Der extensions = values.next(Der.SEQUENCE);
       // Go ignores an attribute that has a malformed value, even after a sound one.
       while (values.hasNext()) {
-        var _ = values.next();
+        values.next();
       }
       while (extensions.hasNext()) {
         Der extension = extensions.next(Der.SEQUENCE);
         String id = extension.nextIdentifier();
         if (extension.hasNext(Der.BOOLEAN)) {
-          var _ = extension.next(); // Whether it is critical.
+          extension.next(); // Whether it is critical.
         }
         byte[] value = extension.next(Der.OCTET_STRING).content();
         if (!requested.add(id)) {

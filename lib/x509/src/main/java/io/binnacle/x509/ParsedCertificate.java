@@ -94,8 +94,8 @@ public final class ParsedCertificate {
   }
 
   private static CertificateExtensions extensions(Der fields) throws CertificateParsingException {
-    var _ = fields.optional(ISSUER_UNIQUE_ID);
-    var _ = fields.optional(SUBJECT_UNIQUE_ID);
+    fields.optional(ISSUER_UNIQUE_ID);
+    fields.optional(SUBJECT_UNIQUE_ID);
     return fields.hasNext(EXTENSIONS)
         ? CertificateExtensions.read(fields.next().next(Der.SEQUENCE))
         : CertificateExtensions.NONE;

@@ -1,9 +1,8 @@
 package io.binnacle.admissionpolicy;
 
-import io.binnacle.spi.controller.ControllerClient.ApiFailure;
-import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.EnqueueAll;
 import io.binnacle.controllermanager.ServerController;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.registry.ListVersion;
 import io.binnacle.kernel.registry.ObjectStore;
@@ -14,6 +13,7 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -70,7 +70,7 @@ public final class PolicyStatusController implements ServerController {
 
   @Override
   public void subscribe(ReconcileQueue queue) throws SpiException {
-    var _ = objects.follow(POLICIES, new EnqueueAll(queue));
+    objects.follow(POLICIES, new EnqueueAll(queue));
   }
 
   @Override
@@ -138,7 +138,7 @@ public final class PolicyStatusController implements ServerController {
                     .build())
             .build();
     try {
-      var _ = client.apply(POLICIES, "status", configuration, FIELD_MANAGER);
+      client.apply(POLICIES, "status", configuration, FIELD_MANAGER);
     } catch (ApiFailure refused) {
       // If the policy was deleted meanwhile, the apply would create it, which is forbidden. It then
       // needs no status.

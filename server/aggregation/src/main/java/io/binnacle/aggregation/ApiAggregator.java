@@ -58,7 +58,7 @@ public final class ApiAggregator implements AggregatedApiFinder {
         new AggregationProxy(apiServices, connections, group -> catalog.get().isBuiltIn(group));
     apiServices.onChange(() -> connections.retainOnly(apiServices.remote().values()));
     metrics.registerAvailability(this::availability);
-    var _ = client.follow(ApiServiceInformer.RESOURCE, apiServices.observer());
+    client.follow(ApiServiceInformer.RESOURCE, apiServices.observer());
   }
 
   private Map<String, Boolean> availability() {

@@ -103,12 +103,12 @@ public final class AuditLogFactory {
     if (options.policy().isEmpty()) {
       return;
     }
-    var _ = AuditPolicyReader.read(options.policy().get());
+    AuditPolicyReader.read(options.policy().get());
     if (options.log().isPresent() && !options.log().get().path().equals(STANDARD_OUTPUT)) {
       checkWritable(Path.of(options.log().get().path()));
     }
     if (options.webhook().isPresent()) {
-      var _ = client(options.webhook().get());
+      client(options.webhook().get());
     }
   }
 

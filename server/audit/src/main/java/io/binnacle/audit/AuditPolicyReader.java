@@ -61,7 +61,7 @@ final class AuditPolicyReader {
 
   /// Also rejects unknown fields: a rule without its misspelled condition matches every request.
   static void check(Path file) throws SpiException {
-    var _ = load(file, /* isStrict= */ true);
+    load(file, /* isStrict= */ true);
   }
 
   private static AuditPolicy load(Path file, boolean isStrict) throws SpiException {

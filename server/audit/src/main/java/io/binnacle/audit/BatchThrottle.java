@@ -25,7 +25,7 @@ final class BatchThrottle {
     tokens = Math.min(limit.burst(), tokens + (now - refilled) * limit.perSecond() / 1e9) - 1;
     refilled = now;
     if (tokens < 0) {
-      var _ = stopped.await((long) (-tokens / limit.perSecond() * 1e9), TimeUnit.NANOSECONDS);
+      stopped.await((long) (-tokens / limit.perSecond() * 1e9), TimeUnit.NANOSECONDS);
     }
   }
 

@@ -164,9 +164,8 @@ final class BufferedBackend implements AuditBackend {
     next.stopRetrying();
     try {
       if (writer.join(CLOSE_TIMEOUT)) {
-        var _ =
-            concurrentBatches.tryAcquire(
-                maxConcurrentBatches, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        concurrentBatches.tryAcquire(
+            maxConcurrentBatches, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -50,7 +50,7 @@ final class SinkBackend implements AuditBackend {
   /// @return false if the thread was interrupted
   private boolean pause(long millis) {
     try {
-      var _ = stopping.await(millis, TimeUnit.MILLISECONDS);
+      stopping.await(millis, TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

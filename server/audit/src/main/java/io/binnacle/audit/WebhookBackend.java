@@ -63,9 +63,7 @@ final class WebhookBackend implements AuditBackend {
   /// @return false if the thread was interrupted
   private boolean pause(double millis) {
     try {
-      var _ =
-          stopping.await(
-              (long) (millis * (1 + JITTER * random.nextDouble())), TimeUnit.MILLISECONDS);
+      stopping.await((long) (millis * (1 + JITTER * random.nextDouble())), TimeUnit.MILLISECONDS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

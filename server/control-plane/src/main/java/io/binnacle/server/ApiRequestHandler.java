@@ -67,7 +67,7 @@ final class ApiRequestHandler implements Frontend.Requests {
         read.headers().first("user-agent").orElse(""),
         object -> {
           // After a conflict, the client's next read tries again.
-          var _ = handler.apply(asUpdate(read, object));
+          handler.apply(asUpdate(read, object));
         });
   }
 

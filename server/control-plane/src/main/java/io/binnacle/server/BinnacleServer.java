@@ -311,7 +311,7 @@ public final class BinnacleServer implements AutoCloseable {
   /// Stops the server: refuses new requests, ends watches and finishes writes.
   @Override
   public void close() {
-    var _ = tryClose();
+    tryClose();
   }
 
   /// The same, but returns false if it has abandoned a part after [ServerLifecycle#STOP_TIMEOUT].

@@ -69,7 +69,7 @@ public final class ServerTemplate {
       for (Entry entry : copy.store().list(KeyRange.all(), ListOptions.latest()).entries()) {
         if (!isCopied(entry.key().utf8()) && !version.contains(entry.key())) {
           List<Change> deletion = List.of(new Change.Delete(entry.key()));
-          var _ = copy.store().commit(new Commit(List.of(), deletion, Deadline.usual()));
+          copy.store().commit(new Commit(List.of(), deletion, Deadline.usual()));
         }
       }
       for (Lease lease : copy.leases().list()) {

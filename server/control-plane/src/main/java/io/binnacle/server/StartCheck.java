@@ -41,7 +41,7 @@ public final class StartCheck {
   public static List<String> run(ServerOptions options, PluginRegistry plugins)
       throws SpiException {
     // Only to see whether the ranges can be parsed.
-    var _ = options.serviceRanges();
+    options.serviceRanges();
     if (!options.ephemeral()) {
       options.sharedKeys().requireUsable(OfflineStore.exists(options.dataDirectory()));
       Pki.check(options.pkiDirectory());
@@ -109,15 +109,13 @@ public final class StartCheck {
       createAndCheck(extensions, ExtensionPoint.AUTHENTICATION, options.authenticators());
       createAndCheck(extensions, ExtensionPoint.AUTHORIZATION, options.authorizers());
       if (options.authorizationFile().isPresent()) {
-        var _ =
-            new ConfiguredAuthorizers(
-                    options.authorizationFile().get(),
-                    options.authorizers(),
-                    choice -> checked(extensions.create(ExtensionPoint.AUTHORIZATION, choice)),
-                    new AuthorizationMetrics(
-                        runtime.metrics().kubernetesMeters(), runtime.clock(), ""),
-                    options.features())
-                .load();
+        new ConfiguredAuthorizers(
+                options.authorizationFile().get(),
+                options.authorizers(),
+                choice -> checked(extensions.create(ExtensionPoint.AUTHORIZATION, choice)),
+                new AuthorizationMetrics(runtime.metrics().kubernetesMeters(), runtime.clock(), ""),
+                options.features())
+            .load();
       }
       checkAdmission();
       extensions.checkApis();
@@ -132,7 +130,7 @@ public final class StartCheck {
 
     void checkAdmission() throws SpiException {
       for (ExtensionChoice choice : options.admission()) {
-        var _ = checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
+        checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
       }
     }
 
@@ -150,7 +148,7 @@ public final class StartCheck {
       Extensions extensions, ExtensionPoint<?> point, List<ExtensionChoice> choices)
       throws SpiException {
     for (ExtensionChoice choice : choices) {
-      var _ = checked(extensions.create(point, choice));
+      checked(extensions.create(point, choice));
     }
   }
 

@@ -153,7 +153,7 @@ final class Startup {
       throws SpiException, InterruptedException {
     if (options.peers().isPresent() || options.isStoreOnly()) {
       // Listen first: a server whose port is in use must not become a member.
-      var _ = listening.await();
+      listening.await();
     }
     if (options.peers().isPresent() && (store.existed() || joins())) {
       // Before the quorum, so that `status` and `doctor` can tell what the server waits for.

@@ -186,7 +186,7 @@ class EncryptionOnServerTest {
         assertThat(answer.code()).as(answer.text()).isEqualTo(i < OBJECTS ? 201 : 200);
         written.add(name + "=" + value);
         newest.put(name, value);
-        var _ = writes.incrementAndGet();
+        writes.incrementAndGet();
       }
     }
 
@@ -195,7 +195,7 @@ class EncryptionOnServerTest {
       int before = writes.get();
       eventually("writes", () -> running.isDone() || writes.get() > before + 10);
       if (running.isDone()) {
-        var _ = running.get();
+        running.get();
       }
     }
   }
@@ -223,9 +223,9 @@ class EncryptionOnServerTest {
 
   @Test
   void aServerStartsWithoutTheKeyOfItsOwnConfigMaps() throws Exception {
-    var _ = configureFor("configmaps", OLD);
+    configureFor("configmaps", OLD);
     start(withFile(Optional.empty())).close();
-    var _ = configureFor("configmaps", NEW);
+    configureFor("configmaps", NEW);
 
     try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(server.get("/api/v1/namespaces/kube-system/configmaps").text())
@@ -261,18 +261,18 @@ class EncryptionOnServerTest {
   /// The record is stored data, so its key and lines never change.
   @Test
   void aServerWithoutKeysForAnEncryptedResourceStopsUntilAllIsDecrypted() throws Exception {
-    var _ = configureFor("secrets, '*.apps'", OLD);
+    configureFor("secrets, '*.apps'", OLD);
     start(withFile(Optional.empty())).close();
     assertThat(store.state.read(RECORD, ReadOptions.latest()).entry().orElseThrow().value().utf8())
         .isEqualTo("*.apps\nsecrets");
 
     assertStopsWithout("*.apps, secrets", EncryptionOptions.NONE);
-    var _ = configureFor("secrets, deployments.apps", OLD);
+    configureFor("secrets, deployments.apps", OLD);
     assertStopsWithout("*.apps", withFile(Optional.empty()));
-    var _ = configureFor("'*.*'", IDENTITY);
+    configureFor("'*.*'", IDENTITY);
     assertStopsWithout("*.apps, secrets", withFile(Optional.empty()));
 
-    var _ = configureFor("'*.*'", IDENTITY, OLD);
+    configureFor("'*.*'", IDENTITY, OLD);
     try (MemberServer server = start(withFile(Optional.empty()))) {
       reencrypt(server);
     }
@@ -281,22 +281,20 @@ class EncryptionOnServerTest {
 
   @Test
   void encryptedSecretsStopAServerWithoutKeysEvenIfTheStoreHasNoRecord() throws Exception {
-    var _ = configure(OLD);
+    configure(OLD);
     try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(create(server, "a", "b").code()).isEqualTo(201);
     }
-    var _ =
-        store.state.commit(
-            new Commit(List.of(), List.of(new Change.Delete(RECORD)), Deadline.usual()));
+    store.state.commit(new Commit(List.of(), List.of(new Change.Delete(RECORD)), Deadline.usual()));
 
     assertStopsWithout("secrets", EncryptionOptions.NONE);
   }
 
   @Test
   void aFileWithoutKeysIsNotLoadedAndFailsTheReencryption() throws Exception {
-    var _ = configure(OLD);
+    configure(OLD);
     try (MemberServer server = start(withFile(Optional.empty()))) {
-      var _ = configureFor("configmaps", NEW);
+      configureFor("configmaps", NEW);
       eventually(
           "the reload fails",
           () -> server.get("/metrics").text().matches("(?s).*encryption[^\n]*failure[^\n]*} 1.*"));
@@ -313,7 +311,7 @@ class EncryptionOnServerTest {
     try (MemberServer server = start(generatedKey())) {
       assertThat(create(server, "first", "1").code()).isEqualTo(201);
     }
-    var _ = configureFor("configmaps", NEW, IDENTITY);
+    configureFor("configmaps", NEW, IDENTITY);
     try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(create(server, "second", "2").code()).isEqualTo(201);
     }
@@ -321,7 +319,7 @@ class EncryptionOnServerTest {
         .hasSize(2)
         .allMatch(value -> value.startsWith("k8s:enc:secretbox:v1:key-"));
 
-    var _ = configureFor("'*.*'", NEW, IDENTITY);
+    configureFor("'*.*'", NEW, IDENTITY);
     try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(list(server)).isEqualTo(Map.of("first", "1", "second", "2"));
       reencrypt(server);
@@ -331,7 +329,7 @@ class EncryptionOnServerTest {
 
   @Test
   void anEmptyPatchEncryptsWithTheNewKeyOnce() throws Exception {
-    var _ = configure(OLD);
+    configure(OLD);
     try (MemberServer server = start(withFile(Optional.empty()))) {
       assertThat(create(server, "a", "b").code()).isEqualTo(201);
       String hash = configure(NEW, OLD);
@@ -349,7 +347,7 @@ class EncryptionOnServerTest {
 
   @Test
   void aRotationUnderLoadLosesNothing() throws Exception {
-    var _ = configure(OLD);
+    configure(OLD);
     Map<String, String> expected = new HashMap<>(Map.of("idle", "first", "end", "last"));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         MemberServer server = start(withFile(Optional.empty()));
@@ -363,7 +361,7 @@ class EncryptionOnServerTest {
           .isNotEmpty()
           .allMatch(value -> value.startsWith("k8s:enc:aescbc:v1:old:"));
 
-      var _ = configure(NEW, OLD);
+      configure(NEW, OLD);
       do {
         awaitWrites(writers);
       } while (stored().stream().noneMatch(value -> value.startsWith(WITH_NEW)));
@@ -378,7 +376,7 @@ class EncryptionOnServerTest {
 
       for (Writer writer : writers) {
         writer.stopped = true;
-        var _ = writer.running.get();
+        writer.running.get();
         expected.putAll(writer.newest);
       }
       assertThat(create(server, "end", "last").code()).isEqualTo(201);
@@ -414,7 +412,7 @@ class EncryptionOnServerTest {
     }
     assertThat(stored()).singleElement().asString().startsWith("k8s:enc:kms:v2:my-keys:");
 
-    var _ = configure(NEW, "{kms: {apiVersion: v2, name: my-keys}}");
+    configure(NEW, "{kms: {apiVersion: v2, name: my-keys}}");
     try (MemberServer server = start(withFile(KEY_PROVIDER))) {
       assertThat(list(server)).isEqualTo(expected);
       reencrypt(server);
@@ -444,10 +442,9 @@ class EncryptionOnServerTest {
   @Test
   void aKmsPluginDecryptsTheKeyAfterARestart() throws Exception {
     try (FakeKmsPlugin plugin = new FakeKmsPlugin()) {
-      var _ =
-          configure(
-              "{kms: {apiVersion: v2, name: vault, timeout: 1m, endpoint: '%s'}}"
-                  .formatted(plugin.endpoint()));
+      configure(
+          "{kms: {apiVersion: v2, name: vault, timeout: 1m, endpoint: '%s'}}"
+              .formatted(plugin.endpoint()));
       try (MemberServer server = start(withFile(Optional.empty()))) {
         assertThat(create(server, "s", "value").code()).isEqualTo(201);
       }
@@ -461,7 +458,7 @@ class EncryptionOnServerTest {
 
   @Test
   void aFileThatLeavesOutTheKeyProviderIsRejected() throws Exception {
-    var _ = configure(NEW);
+    configure(NEW);
     assertThatThrownBy(() -> ConfiguredEncryption.check(withFile(KEY_PROVIDER)))
         .hasMessage(
             file()

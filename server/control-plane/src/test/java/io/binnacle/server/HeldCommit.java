@@ -27,14 +27,14 @@ final class HeldCommit {
     if (!matches || !arrived.complete(true)) {
       return store.commit(commit);
     }
-    var _ = released.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+    released.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     CommitResult outcome = store.commit(commit);
     result.complete(outcome);
     return outcome;
   }
 
   void awaitArrival() throws Exception {
-    var _ = arrived.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    arrived.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /// Lets the commit continue, and returns its result.

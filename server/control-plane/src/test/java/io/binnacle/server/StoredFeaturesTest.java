@@ -29,7 +29,7 @@ class StoredFeaturesTest {
   private void record(String feature) throws Exception {
     Change record =
         new Change.Put(Bytes.utf8("/binnacle/features/" + feature), Bytes.utf8("0.6.0"), 0);
-    var _ = store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
+    store.state.commit(new Commit(List.of(), List.of(record), Deadline.usual()));
   }
 
   @Test

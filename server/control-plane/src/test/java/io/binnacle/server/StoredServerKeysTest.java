@@ -38,7 +38,7 @@ class StoredServerKeysTest {
   }
 
   private void write(String key, String value) throws Exception {
-    var _ = store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
+    store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
   }
 
   private String read(String key) throws Exception {

@@ -84,7 +84,7 @@ class VersionChangeTest {
   }
 
   private void write(String key, String value) throws Exception {
-    var _ = store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
+    store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
   }
 
   @Test
@@ -122,9 +122,7 @@ class VersionChangeTest {
   @Test
   void anUpgradeThatOneServerHasAdoptedCanOnlyBeRolledBack() throws Exception {
     MemberServer a = start("a");
-    var _ =
-        ClusterVersion.read(store.state)
-            .changeTo(KubernetesRelease.of("1.37"), List.of(), store.state);
+    ClusterVersion.read(store.state).changeTo(KubernetesRelease.of("1.37"), List.of(), store.state);
     MemberServer b = start("b");
     ok(
         b.send(

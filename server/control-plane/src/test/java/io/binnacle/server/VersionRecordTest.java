@@ -34,7 +34,7 @@ class VersionRecordTest {
   }
 
   private void write(String key, String value) throws Exception {
-    var _ = store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
+    store.state.commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
   }
 
   private KubernetesRelease served() throws Exception {
@@ -77,7 +77,7 @@ class VersionRecordTest {
 
   @Test
   void aProposalLosesToTheFirstWriteOfAnotherServer() throws Exception {
-    var _ = ControllersMarker.put(store.state);
+    ControllersMarker.put(store.state);
 
     VersionRecord.propose(store.state, V137);
 

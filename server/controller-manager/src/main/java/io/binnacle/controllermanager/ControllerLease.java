@@ -107,7 +107,7 @@ final class ControllerLease {
 
   /// Waits until this server's cache has all writes that the store has acknowledged.
   void catchUp() throws SpiException {
-    var _ = client.get(LEASES, new ObjectKey(NAMESPACE, name));
+    client.get(LEASES, new ObjectKey(NAMESPACE, name));
   }
 
   boolean isOwn(State state) {
@@ -160,14 +160,13 @@ final class ControllerLease {
     State state = read();
     if (isOwn(state)) {
       Value now = Times.microTime(clock.instant());
-      var _ =
-          write(
-              state,
-              specOf(state)
-                  .with("holderIdentity", Value.of(""))
-                  .with("leaseDurationSeconds", Value.of(1))
-                  .with("acquireTime", now)
-                  .with("renewTime", now));
+      write(
+          state,
+          specOf(state)
+              .with("holderIdentity", Value.of(""))
+              .with("leaseDurationSeconds", Value.of(1))
+              .with("acquireTime", now)
+              .with("renewTime", now));
     }
   }
 
@@ -178,20 +177,19 @@ final class ControllerLease {
   private boolean write(State state, ObjectValue spec) throws SpiException {
     try {
       if (state.object().isPresent()) {
-        var _ = client.update(LEASES, "", state.object().get().with("spec", spec));
+        client.update(LEASES, "", state.object().get().with("spec", spec));
       } else {
-        var _ =
-            client.create(
-                LEASES,
-                NAMESPACE,
-                ObjectValue.builder()
-                    .put("kind", "Lease")
-                    .put("apiVersion", LEASES.apiVersion())
-                    .put(
-                        "metadata",
-                        ObjectValue.builder().put("name", name).put("namespace", NAMESPACE).build())
-                    .put("spec", spec)
-                    .build());
+        client.create(
+            LEASES,
+            NAMESPACE,
+            ObjectValue.builder()
+                .put("kind", "Lease")
+                .put("apiVersion", LEASES.apiVersion())
+                .put(
+                    "metadata",
+                    ObjectValue.builder().put("name", name).put("namespace", NAMESPACE).build())
+                .put("spec", spec)
+                .build());
       }
       return true;
     } catch (ControllerClient.ApiFailure e) {

@@ -188,18 +188,17 @@ final class ControllerRunner {
       return;
     }
     try {
-      var _ =
-          dependencies
-              .clients()
-              .asServer(term)
-              .create(
-                  SERVICE_ACCOUNTS,
-                  key.namespace(),
-                  ObjectValue.builder()
-                      .put("kind", "ServiceAccount")
-                      .put("apiVersion", "v1")
-                      .put("metadata", ObjectValue.of("name", Value.of(key.name())))
-                      .build());
+      dependencies
+          .clients()
+          .asServer(term)
+          .create(
+              SERVICE_ACCOUNTS,
+              key.namespace(),
+              ObjectValue.builder()
+                  .put("kind", "ServiceAccount")
+                  .put("apiVersion", "v1")
+                  .put("metadata", ObjectValue.of("name", Value.of(key.name())))
+                  .build());
     } catch (ControllerClient.ApiFailure e) {
       if (e.kind() != ErrorKind.CONFLICT) {
         throw e;

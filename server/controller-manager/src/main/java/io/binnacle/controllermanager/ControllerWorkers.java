@@ -83,7 +83,7 @@ final class ControllerWorkers {
     queue.close();
     threads.close();
     try {
-      var _ = threads.awaitEnd(GRACE_PERIOD);
+      threads.awaitEnd(GRACE_PERIOD);
     } finally {
       client.endWrites();
       threads.interrupt();

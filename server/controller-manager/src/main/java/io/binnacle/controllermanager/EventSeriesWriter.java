@@ -65,7 +65,7 @@ final class EventSeriesWriter {
                 .filter(namespace -> !namespace.isEmpty())
                 .orElse("default"),
             names.next(event.regarding().text("metadata", "name").orElse(""), time));
-    var _ = client.create(EVENTS, key.namespace(), objectOf(event, key, time));
+    client.create(EVENTS, key.namespace(), objectOf(event, key, time));
     recent.put(identity, new Series(key, 1, time, time));
   }
 
@@ -97,7 +97,7 @@ final class EventSeriesWriter {
       ControllerClient client, GroupVersionResource api, ObjectKey key, ObjectValue change)
       throws ApiFailure {
     try {
-      var _ = client.patch(api, key, "", Patch.strategicMerge(change));
+      client.patch(api, key, "", Patch.strategicMerge(change));
       return true;
     } catch (ApiFailure e) {
       if (e.status().code() == 404) {

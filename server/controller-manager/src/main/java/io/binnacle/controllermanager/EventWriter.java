@@ -249,7 +249,7 @@ final class EventWriter {
   }
 
   void awaitEnd(Duration timeout) throws InterruptedException {
-    var _ = thread.awaitEnd(timeout);
+    thread.awaitEnd(timeout);
   }
 
   /// Adds an occurrence to those of its batch, unless its object has had too many Events.

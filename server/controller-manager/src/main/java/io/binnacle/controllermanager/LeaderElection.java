@@ -122,7 +122,7 @@ final class LeaderElection {
     lock.lockInterruptibly();
     try {
       if (!isDeposed()) {
-        var _ = termEnded.awaitNanos(TimerCoalescing.align(TimerCoalescing.TICK).toNanos());
+        termEnded.awaitNanos(TimerCoalescing.align(TimerCoalescing.TICK).toNanos());
       }
     } finally {
       lock.unlock();

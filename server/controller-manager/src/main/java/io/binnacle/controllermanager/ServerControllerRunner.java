@@ -54,7 +54,7 @@ public final class ServerControllerRunner {
             queue.close();
             dispatcher.close();
             metrics.unregister(name);
-            var _ = dispatcher.awaitEnd(DISPATCH_TIMEOUT);
+            dispatcher.awaitEnd(DISPATCH_TIMEOUT);
           }
         });
   }

@@ -297,7 +297,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
     admitIfSynced(subscription);
     return () -> {
       subscription.close();
-      var _ = removeNewcomer(subscription);
+      removeNewcomer(subscription);
       subscriptions.remove(subscription);
     };
   }

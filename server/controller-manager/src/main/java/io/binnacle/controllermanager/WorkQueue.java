@@ -338,7 +338,7 @@ final class WorkQueue implements ReconcileQueue, TimedWork {
     }
     ready.release(key);
     if (addedWhileRunning.remove(key) && !closed) {
-      var _ = ready.add(key, now);
+      ready.add(key, now);
     }
     signalIfReady();
   }

@@ -154,7 +154,7 @@ class ControllerRunnerTest {
         }
       }
       try {
-        var _ = client.create(GroupVersionResource.core("pods"), "default", ObjectValue.empty());
+        client.create(GroupVersionResource.core("pods"), "default", ObjectValue.empty());
         failure.complete("none");
       } catch (SpiException e) {
         failure.complete(e.getMessage());

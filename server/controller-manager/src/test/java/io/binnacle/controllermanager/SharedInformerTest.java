@@ -189,7 +189,7 @@ class SharedInformerTest {
     Informer.Index defective =
         informer.index(object -> List.of(object.text("data", "size").orElseThrow()));
     Informer.Index byColour = informer.index(COLOUR);
-    var _ = subscribe();
+    subscribe();
     report("a", 1, "red");
     assertThat(defective.get("")).isEmpty();
     assertThat(byColour.get("red")).hasSize(1);
@@ -198,18 +198,16 @@ class SharedInformerTest {
 
   @Test
   void aStackOverflowInAnIndexOrATriggerDoesNotDisturbOthers() {
-    var _ =
-        informer.index(
-            _ -> {
-              throw new StackOverflowError();
-            });
-    var _ =
-        informer.subscribe(
-            (_, _) -> {
-              throw new StackOverflowError();
-            },
-            queue);
-    var _ = subscribe();
+    informer.index(
+        _ -> {
+          throw new StackOverflowError();
+        });
+    informer.subscribe(
+        (_, _) -> {
+          throw new StackOverflowError();
+        },
+        queue);
+    subscribe();
     report("a", 1, "red");
     assertThat(changes).hasSize(1);
   }
@@ -244,7 +242,7 @@ class SharedInformerTest {
     report("a", 1, "red");
     report("b", 2, "red");
     informer.synced();
-    var _ = subscribe();
+    subscribe();
     changes.clear();
     informer.restarted();
     report("b", 2, "red");
@@ -257,12 +255,11 @@ class SharedInformerTest {
   @Test
   void aWriteIsReceivedWhenTheIndexesHaveIt() throws Exception {
     List<Boolean> received = new ArrayList<>();
-    var _ =
-        informer.index(
-            object -> {
-              received.add(hasReceived(5));
-              return List.of();
-            });
+    informer.index(
+        object -> {
+          received.add(hasReceived(5));
+          return List.of();
+        });
     report("a", 5, "red");
     assertThat(received).containsExactly(false);
     assertThat(hasReceived(5)).isTrue();
@@ -345,7 +342,7 @@ class SharedInformerTest {
     }
     report("z", 1_000_000, "new");
 
-    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+    informer.subscribe(SharedInformerTest::keyByColour, queue);
 
     assertThat(queue.poll()).hasValue(key("new"));
     assertThat(queue.priorityOf(key("new"))).isEqualTo(WorkPriority.BACKGROUND);
@@ -359,13 +356,12 @@ class SharedInformerTest {
       large.changed(new CountedObject(key("n" + i), parses));
     }
     for (WorkQueue each : List.of(newQueue(), newQueue())) {
-      var _ =
-          large.subscribe(
-              (_, _) -> {
-                var _ = large.index(COLOUR);
-                return List.of();
-              },
-              each);
+      large.subscribe(
+          (_, _) -> {
+            large.index(COLOUR);
+            return List.of();
+          },
+          each);
     }
     large.synced();
     assertThat(large.index(COLOUR).get("n0")).hasSize(1);
@@ -374,7 +370,7 @@ class SharedInformerTest {
   @Test
   void anInformerThatHasLostItsIndexesInTheFirstPassNeverSyncs() {
     SharedInformer starting = new SharedInformer(CONFIG_MAPS, () -> {});
-    var _ = starting.index(COLOUR);
+    starting.index(COLOUR);
     starting.changed(new CountedObject(key("a"), parses));
     WorkQueue defective =
         new WorkQueue(
@@ -383,7 +379,7 @@ class SharedInformerTest {
             _ -> {
               throw new UnsupportedOperationException();
             });
-    var _ = starting.subscribe(SharedInformerTest::keyByColour, defective);
+    starting.subscribe(SharedInformerTest::keyByColour, defective);
     assertThatThrownBy(starting::synced).isInstanceOf(UnsupportedOperationException.class);
 
     starting.restarted();
@@ -403,7 +399,7 @@ class SharedInformerTest {
   @Test
   void aChangeIsReconciledBeforeTheExistingObjects() {
     report("a", 1, "red");
-    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+    informer.subscribe(SharedInformerTest::keyByColour, queue);
     report("b", 2, "blue");
     assertThat(queue.poll()).contains(key("blue"));
     assertThat(queue.poll()).contains(key("red"));
@@ -413,7 +409,7 @@ class SharedInformerTest {
   void aBatchWakesAControllerOnceAndCountsAsReceivedWhenItsKeysAreQueued() {
     List<Boolean> signals = new ArrayList<>();
     queue.onReady(() -> signals.add(hasReceived(1)));
-    var _ = informer.subscribe(SharedInformerTest::keyByColour, queue);
+    informer.subscribe(SharedInformerTest::keyByColour, queue);
     informer.inBatch(
         () -> {
           report("a", 1, "red");

@@ -241,17 +241,16 @@ public final class InstanceDeletionController implements ServerController {
     /// Deletes an object that no request can reach because no version is served. An object with
     /// finalizers stays: the controllers that remove them need a served version.
     private void deleteUnserved(ResourceDefinition resource, ObjectValue object) {
-      var _ =
-          store.update(
-              resource,
-              AnyObject.of(object).key(),
-              stored ->
-                  stored
-                      .map(ObjectVersion::value)
-                      .filter(value -> value.items("metadata", "finalizers").isEmpty())
-                      .<UpdateAction>map(UpdateAction.Delete::new)
-                      .orElseGet(UpdateAction.None::new),
-              Deadline.usual());
+      store.update(
+          resource,
+          AnyObject.of(object).key(),
+          stored ->
+              stored
+                  .map(ObjectVersion::value)
+                  .filter(value -> value.items("metadata", "finalizers").isEmpty())
+                  .<UpdateAction>map(UpdateAction.Delete::new)
+                  .orElseGet(UpdateAction.None::new),
+          Deadline.usual());
     }
 
     private void awaitEmpty(ResourceDefinition resource) throws ApiFailure, InterruptedException {
@@ -277,11 +276,9 @@ public final class InstanceDeletionController implements ServerController {
 
     /// Removes the finalizer, which deletes the CRD unless it has other finalizers.
     private void removeFinalizer(String reason, String message) throws ApiFailure {
-      var _ =
-          update(
-              crd ->
-                  withTerminating(crd, Conditions.FALSE, reason, message)
-                      .withoutFinalizer(FINALIZER));
+      update(
+          crd ->
+              withTerminating(crd, Conditions.FALSE, reason, message).withoutFinalizer(FINALIZER));
     }
 
     /// Updates the CRD unless it is gone. Tries again if it was changed meanwhile.

@@ -114,7 +114,7 @@ final class CrdFixture implements AutoCloseable {
       public void subscribe(ReconcileQueue queue) throws SpiException {
         controller.subscribe(queue);
         // A test may have written before this thread started.
-        var _ = controller.resync(queue);
+        controller.resync(queue);
       }
 
       @Override

@@ -70,11 +70,10 @@ class ServedCrdsTest {
     fixture.beforeStatusWrite =
         () -> {
           fixture.beforeStatusWrite = () -> {};
-          var _ =
-              fixture.engine.send(
-                  "PATCH " + CrdFixture.DEFINITIONS + "/" + NAME,
-                  "{\"spec\":{\"names\":{\"singular\":\"widget\"}}}",
-                  "application/merge-patch+json");
+          fixture.engine.send(
+              "PATCH " + CrdFixture.DEFINITIONS + "/" + NAME,
+              "{\"spec\":{\"names\":{\"singular\":\"widget\"}}}",
+              "application/merge-patch+json");
         };
 
     fixture.define(NAME, "Gadget", "v1");
@@ -90,10 +89,9 @@ class ServedCrdsTest {
         () -> {
           fixture.beforeStatusWrite = () -> {};
           String condition = "{\"type\":\"Audited\",\"status\":\"True\"}";
-          var _ =
-              fixture.engine.patch(
-                  CrdFixture.DEFINITIONS + "/" + NAME + "/status",
-                  "{\"status\":{\"conditions\":[" + condition + "]}}");
+          fixture.engine.patch(
+              CrdFixture.DEFINITIONS + "/" + NAME + "/status",
+              "{\"status\":{\"conditions\":[" + condition + "]}}");
         };
     fixture.define(NAME, "Gadget", "v1");
     fixture.awaitCondition(NAME, "Established=True");

@@ -40,11 +40,10 @@ public record RemoteVersion(
     /// would then be malformed too.
     public static Optional<OpenApi2> of(ObjectValue document) {
       try {
-        var _ =
-            new OpenApi2Protobuf()
-                .encodePart(
-                    document.object("paths").orElse(ObjectValue.empty()),
-                    document.object("definitions").orElse(ObjectValue.empty()));
+        new OpenApi2Protobuf()
+            .encodePart(
+                document.object("paths").orElse(ObjectValue.empty()),
+                document.object("definitions").orElse(ObjectValue.empty()));
         return Optional.of(new OpenApi2(CachedDocument.hash(JsonWriter.write(document)), document));
       } catch (ClassCastException malformed) {
         return Optional.empty();

@@ -28,7 +28,7 @@ final class CipherPool {
     Cipher cipher = pooled == null ? Cipher.getInstance(transformation) : pooled;
     T result = use.apply(cipher);
     // Not after a failure: its state is unknown then.
-    var _ = idle.offer(cipher);
+    idle.offer(cipher);
     return result;
   }
 }

@@ -57,10 +57,8 @@ public final class SecretsKeyFile {
   public static void check(String file, byte[] content) throws SpiException {
     try {
       Value parsed = YamlReader.parseFirstOfFile(content).value();
-      var _ =
-          EncryptionConfiguration.of(
-              parsed instanceof ObjectValue object ? object : ObjectValue.empty(),
-              Optional.empty());
+      EncryptionConfiguration.of(
+          parsed instanceof ObjectValue object ? object : ObjectValue.empty(), Optional.empty());
     } catch (MalformedException | SpiException e) {
       throw SpiException.misconfigured(file + ": " + e.getMessage());
     }

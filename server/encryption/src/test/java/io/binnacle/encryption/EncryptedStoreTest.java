@@ -80,7 +80,7 @@ class EncryptedStoreTest {
   @CsvSource({"aescbc", "aesgcm", "secretbox"})
   void callersSeePlainValuesOfEncryptedOnes(String provider) throws Exception {
     Store store = store("secrets", keys(provider, "one"));
-    var _ = store.commit(Commit.create(SECRET, PLAIN));
+    store.commit(Commit.create(SECRET, PLAIN));
 
     assertThat(read(store, SECRET)).isEqualTo(PLAIN);
     assertThat(read(backend.store(), SECRET).utf8())
@@ -93,10 +93,10 @@ class EncryptedStoreTest {
 
   @Test
   void anEntryThatCannotBeDecryptedMayBeKeptAsItIsStored() throws Exception {
-    var _ = store("secrets", keys("aesgcm", "one")).commit(Commit.create(SECRET, PLAIN));
+    store("secrets", keys("aesgcm", "one")).commit(Commit.create(SECRET, PLAIN));
     Entry stored = backend.store().read(SECRET, ReadOptions.latest()).entry().orElseThrow();
     Encryption withKey = Objects.requireNonNull(encryption.get());
-    var _ = store("secrets", keys("aesgcm", "two"));
+    store("secrets", keys("aesgcm", "two"));
     Encryption withoutKey = Objects.requireNonNull(encryption.get());
 
     assertThat(withKey.decryptIfPossible(stored).value()).isEqualTo(PLAIN);
@@ -118,7 +118,7 @@ class EncryptedStoreTest {
           public void ended(Optional<StorageException> cause) {}
         };
     try (var _ = store.watch(KeyRange.prefix(SECRET), 0, WatchOptions.usual(), listener)) {
-      var _ = store.commit(Commit.create(SECRET, PLAIN));
+      store.commit(Commit.create(SECRET, PLAIN));
       ChangeBatch batch = batches.poll(30, TimeUnit.SECONDS);
       assertThat(batch).isNotNull();
       assertThat(batch.events())
@@ -131,9 +131,9 @@ class EncryptedStoreTest {
   @Test
   void aValueIsReadUnderItsOwnKeyAlone() throws Exception {
     Store store = store("secrets", keys("aesgcm", "one"));
-    var _ = store.commit(Commit.create(SECRET, PLAIN));
+    store.commit(Commit.create(SECRET, PLAIN));
     Bytes other = Bytes.utf8("/registry/secrets/default/b");
-    var _ = backend.store().commit(Commit.create(other, read(backend.store(), SECRET)));
+    backend.store().commit(Commit.create(other, read(backend.store(), SECRET)));
 
     assertThat(UnreadableValue.reasonOf(read(store, other)))
         .hasValue(
@@ -144,18 +144,18 @@ class EncryptedStoreTest {
   @Test
   void theFirstKeyEncryptsAndAllDecrypt() throws Exception {
     Store store = store("secrets", keys("aescbc", "one"));
-    var _ = store.commit(Commit.create(SECRET, PLAIN));
+    store.commit(Commit.create(SECRET, PLAIN));
     store = store("secrets", keys("aescbc", "two", "one") + ", {identity: {}}");
     assertThat(read(store, SECRET)).isEqualTo(PLAIN);
 
     Bytes later = Bytes.utf8("/registry/secrets/default/later");
-    var _ = store.commit(Commit.create(later, PLAIN));
+    store.commit(Commit.create(later, PLAIN));
     assertThat(read(backend.store(), later).utf8()).startsWith("k8s:enc:aescbc:v1:two:");
   }
 
   @Test
   void valuesFromBeforeEncryptionNeedTheIdentity() throws Exception {
-    var _ = backend.store().commit(Commit.create(SECRET, PLAIN));
+    backend.store().commit(Commit.create(SECRET, PLAIN));
 
     assertThat(read(store("secrets", keys("aescbc", "one") + ", {identity: {}}"), SECRET))
         .isEqualTo(PLAIN);
@@ -165,7 +165,7 @@ class EncryptedStoreTest {
 
   @Test
   void aValueWithoutARuleIsNotRead() throws Exception {
-    var _ = store("configmaps", keys("aescbc", "one"));
+    store("configmaps", keys("aescbc", "one"));
     Bytes inFile =
         Bytes.reloadable(
             new byte[1],
@@ -183,7 +183,7 @@ class EncryptedStoreTest {
     "secretbox, no matching key was found for the provided Secretbox transformer"
   })
   void appendsMissingKeyToUpstreamMessage(String provider, String reason) throws Exception {
-    var _ = store("secrets", keys(provider, "one")).commit(Commit.create(SECRET, PLAIN));
+    store("secrets", keys(provider, "one")).commit(Commit.create(SECRET, PLAIN));
     String key = "; the object is encrypted with the " + provider + " key \"one\"";
 
     assertThat(UnreadableValue.reasonOf(read(store("secrets", keys(provider, "two")), SECRET)))
@@ -209,7 +209,7 @@ class EncryptedStoreTest {
   void namesAndWildcardsSelectResources(String resource, String key, boolean encrypted)
       throws Exception {
     Bytes place = Bytes.utf8(key);
-    var _ = store(resource, keys("aesgcm", "one")).commit(Commit.create(place, PLAIN));
+    store(resource, keys("aesgcm", "one")).commit(Commit.create(place, PLAIN));
     assertThat(read(backend.store(), place).utf8().startsWith("k8s:enc:")).isEqualTo(encrypted);
   }
 }

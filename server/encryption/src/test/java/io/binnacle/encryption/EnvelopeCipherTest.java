@@ -167,8 +167,8 @@ class EnvelopeCipherTest {
     try (Metrics metrics = new Metrics()) {
       Encryption encryption = EncryptionFixture.of(CONFIGURATION, keys, metrics);
       Entry stored = stored(encryption);
-      var _ = encryption.decrypt(stored);
-      var _ = encryption.decrypt(stored);
+      encryption.decrypt(stored);
+      encryption.decrypt(stored);
 
       String key =
           "{apiserver_id_hash=\"sha256:%s\",key_id_hash=\"sha256:%s\",provider_name=\"mine\""
@@ -189,7 +189,7 @@ class EnvelopeCipherTest {
   @Test
   void onlyTheKeysUsedLastHaveSeries() throws Exception {
     try (Metrics metrics = new Metrics()) {
-      var _ = storedWithNewKeys(EncryptionFixture.of(CONFIGURATION, keys, metrics), 101);
+      storedWithNewKeys(EncryptionFixture.of(CONFIGURATION, keys, metrics), 101);
       for (String name : List.of("total", "last_timestamp", "status_last_timestamp")) {
         assertThat(samples(metrics, "key_id_hash_" + name))
             .hasSize(100)

@@ -52,7 +52,7 @@ final class InvertingKeyService implements KeyService {
       Thread.currentThread().interrupt();
       throw SpiException.misconfigured("interrupted");
     }
-    var _ = unwrapped.incrementAndGet();
+    unwrapped.incrementAndGet();
     return invert(key.ciphertext());
   }
 }

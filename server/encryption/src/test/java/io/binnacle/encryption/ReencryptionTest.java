@@ -45,7 +45,7 @@ class ReencryptionTest {
   }
 
   private void store(String key, String value) throws StorageException {
-    var _ = backend.store().commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
+    backend.store().commit(Commit.create(Bytes.utf8(key), Bytes.utf8(value)));
   }
 
   private String stored(String key) throws StorageException {
@@ -82,16 +82,15 @@ class ReencryptionTest {
     Bytes key = Bytes.utf8("/registry/secrets/a/busy");
     // The client's server still encrypts with the first key.
     Store client = new EncryptedStore(backend.store(), () -> first);
-    var _ = client.commit(Commit.create(key, PLAIN));
+    client.commit(Commit.create(key, PLAIN));
     AtomicInteger writes = new AtomicInteger();
     Supplier<Encryption> racing =
         () -> {
           try {
             long revision =
                 client.read(key, ReadOptions.latest()).entry().orElseThrow().modRevision();
-            var _ =
-                client.commit(
-                    Commit.replace(key, revision, Bytes.utf8("write " + writes.incrementAndGet())));
+            client.commit(
+                Commit.replace(key, revision, Bytes.utf8("write " + writes.incrementAndGet())));
             return both;
           } catch (StorageException e) {
             throw new AssertionError(e);

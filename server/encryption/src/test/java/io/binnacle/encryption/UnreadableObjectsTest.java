@@ -110,11 +110,11 @@ class UnreadableObjectsTest {
   }
 
   private static void create(ObjectStore store, ResourceDefinition resource, String name) {
-    var _ = store.create(resource, key(name), gizmo(name, true, "value"), soon());
+    store.create(resource, key(name), gizmo(name, true, "value"), soon());
   }
 
   private static void list(ObjectStore store, ResourceDefinition resource) {
-    var _ = store.snapshot(resource, new ListVersion.Latest(), soon()).in("");
+    store.snapshot(resource, new ListVersion.Latest(), soon()).in("");
   }
 
   @Test

@@ -56,8 +56,8 @@ public final class FlowControlController implements ServerController {
 
   @Override
   public void subscribe(ReconcileQueue queue) throws SpiException {
-    var _ = client.follow(LEVELS, new EnqueueAll(queue));
-    var _ = client.follow(SCHEMAS, new EnqueueAll(queue));
+    client.follow(LEVELS, new EnqueueAll(queue));
+    client.follow(SCHEMAS, new EnqueueAll(queue));
     queue.add(ALL);
   }
 
@@ -119,21 +119,20 @@ public final class FlowControlController implements ServerController {
       return;
     }
     String now = time.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
-    var _ =
-        client.apply(
-            SCHEMAS,
-            "status",
-            ObjectValue.builder()
-                .put("apiVersion", SCHEMAS.apiVersion())
-                .put("kind", "FlowSchema")
-                .put(
-                    "metadata",
-                    ObjectValue.of("name", Value.of(schema.text("metadata", "name").orElse(""))))
-                .put(
-                    "status",
-                    ObjectValue.of(
-                        "conditions",
-                        ListValue.of(condition.with("lastTransitionTime", Value.of(now)))))
-                .build());
+    client.apply(
+        SCHEMAS,
+        "status",
+        ObjectValue.builder()
+            .put("apiVersion", SCHEMAS.apiVersion())
+            .put("kind", "FlowSchema")
+            .put(
+                "metadata",
+                ObjectValue.of("name", Value.of(schema.text("metadata", "name").orElse(""))))
+            .put(
+                "status",
+                ObjectValue.of(
+                    "conditions",
+                    ListValue.of(condition.with("lastTransitionTime", Value.of(now)))))
+            .build());
   }
 }

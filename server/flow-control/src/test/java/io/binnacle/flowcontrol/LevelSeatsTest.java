@@ -132,9 +132,9 @@ final class LevelSeatsTest {
   @Test
   void turnBoundsKeepTheLatestTurnWhileNoRequestWaits() {
     LevelSeats level = level(2, Optional.of(QUEUING));
-    var _ = begin(level, "a", 1);
+    begin(level, "a", 1);
     time.advanceMillis(1000);
-    var _ = begin(level, "b", 1);
+    begin(level, "b", 1);
     assertThat(level.turns().next()).isEqualTo(new FlowControlMetrics.Bounds(1, 1));
   }
 
@@ -273,7 +273,7 @@ final class LevelSeatsTest {
     LevelSeats level = level(2, Optional.of(new Queuing(1, 4, 1)));
     SeatRequest first = begin(level, "a", 1);
     time.advanceMillis(1);
-    var _ = begin(level, "a", 2);
+    begin(level, "a", 2);
     time.advanceMillis(2);
     level.end(first);
     assertThat(new String(metrics.scrape(), StandardCharsets.UTF_8))
@@ -288,7 +288,7 @@ final class LevelSeatsTest {
   @Timeout(60)
   void aRequestStopsWaitingWhenItsClientHasLeft() {
     LevelSeats level = level(1, Optional.of(QUEUING));
-    var _ = begin(level, "a", 1);
+    begin(level, "a", 1);
     AtomicInteger checks = new AtomicInteger();
     assertThat(begin(level, "a", 1).await(Long.MAX_VALUE, () -> checks.incrementAndGet() == 2))
         .isFalse();
@@ -320,8 +320,8 @@ final class LevelSeatsTest {
   @Test
   void aFullQueueAcceptsRequestsWhileSeatsAreFree() {
     LevelSeats level = level(2, Optional.of(new Queuing(1, 1, 1)));
-    var _ = begin(level, "a", 1);
-    var _ = begin(level, "a", 2);
+    begin(level, "a", 1);
+    begin(level, "a", 2);
     assertThat(begin(level, "a", 1).state()).isEqualTo(State.WAITING);
   }
 

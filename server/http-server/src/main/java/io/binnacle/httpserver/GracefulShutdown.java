@@ -133,8 +133,8 @@ final class GracefulShutdown {
     endLongRunning();
     Deadline forReads = Deadline.after(READ_TIMEOUT);
     try {
-      var _ = noWrites.await(forWrites.remaining().toNanos(), TimeUnit.NANOSECONDS);
-      var _ = idle.await(forReads.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      noWrites.await(forWrites.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      idle.await(forReads.remaining().toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -172,7 +172,7 @@ final class RequestReader {
       }
       try (ClientWait wait = timeouts.track(getServletContextRequest(request))) {
         wait.start(deadline.remaining());
-        var _ = rest.skip(maxDiscardedBytes);
+        rest.skip(maxDiscardedBytes);
       }
     } catch (IOException e) {
       LOG.atDebug()

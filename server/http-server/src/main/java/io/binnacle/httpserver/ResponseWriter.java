@@ -81,7 +81,7 @@ final class ResponseWriter {
   private static void endHttp2Connection(HttpServletRequest request) {
     if (getServletContextRequest(request).getConnectionMetaData().getConnection()
         instanceof HTTP2Connection http2) {
-      var _ = http2.getSession().shutdown();
+      http2.getSession().shutdown();
     }
   }
 

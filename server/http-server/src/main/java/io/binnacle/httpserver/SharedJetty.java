@@ -94,7 +94,7 @@ final class SharedJetty {
     SharedJetty jetty = new SharedJetty();
     jetty.javalin.start();
     // Creates the scheduler's thread, which would otherwise inherit from its first user.
-    var _ = jetty.server().getScheduler().schedule(() -> {}, Duration.ZERO);
+    jetty.server().getScheduler().schedule(() -> {}, Duration.ZERO);
     return jetty;
   }
 

@@ -52,11 +52,10 @@ class DrainTest {
           client.sendAsync(
               served.request("/").POST(BodyPublishers.noBody()).build(), BodyHandlers.ofString());
       entered.await();
-      var _ =
-          result.completeOnTimeout(
-              ServedFixture.text("stored"),
-              GracefulShutdown.READ_TIMEOUT.toSeconds() + 3,
-              TimeUnit.SECONDS);
+      result.completeOnTimeout(
+          ServedFixture.text("stored"),
+          GracefulShutdown.READ_TIMEOUT.toSeconds() + 3,
+          TimeUnit.SECONDS);
       served.server.close();
       assertThat(write.get().body()).isEqualTo("stored");
     }
@@ -68,9 +67,9 @@ class DrainTest {
         new GracefulShutdown(new DrainSettings(Duration.ZERO, Duration.ofSeconds(5), 0));
     List<Long> ends = new ArrayList<>();
     for (int i = 0; i < 101; i++) {
-      var _ = shutdown.register(() -> ends.add(System.nanoTime()));
+      shutdown.register(() -> ends.add(System.nanoTime()));
     }
-    var _ = shutdown.refuseRequests();
+    shutdown.refuseRequests();
     long start = System.nanoTime();
     shutdown.drain();
     assertThat(ends).hasSize(101);

@@ -46,7 +46,7 @@ public final class AdmissionManifestDirectory {
           "staticManifestsDir requires the ManifestBasedAdmissionControlConfig feature gate to be"
               + " enabled");
     }
-    var _ = watcher.watchDirectory(directory, this::files, () -> load(listener));
+    watcher.watchDirectory(directory, this::files, () -> load(listener));
   }
 
   private List<ObjectValue> load(Consumer<List<ObjectValue>> listener) throws SpiException {

@@ -25,7 +25,7 @@ public final class DumpPermit {
       throws StorageException, InterruptedException {
     if (manifests.objects().stream().anyMatch(ManifestObject::isExported)
         && !StoreRetries.whileUnavailable(() -> InternalKeys.hasObjects(store))) {
-      var _ = StoreRetries.whileUnavailable(() -> InternalKeys.put(store, KEY, Bytes.utf8("true")));
+      StoreRetries.whileUnavailable(() -> InternalKeys.put(store, KEY, Bytes.utf8("true")));
     }
   }
 
@@ -38,9 +38,8 @@ public final class DumpPermit {
   static void revoke(Store store) throws StorageException, InterruptedException {
     if (exists(store)) {
       List<Change> delete = List.of(new Change.Delete(KEY));
-      var _ =
-          StoreRetries.whileUnavailable(
-              () -> store.commit(new Commit(List.of(), delete, Deadline.usual())));
+      StoreRetries.whileUnavailable(
+          () -> store.commit(new Commit(List.of(), delete, Deadline.usual())));
     }
   }
 }

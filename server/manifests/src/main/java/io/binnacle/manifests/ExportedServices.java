@@ -88,6 +88,6 @@ public final class ExportedServices {
             .put("metadata", ObjectValue.of("generateName", Value.of("manifests-")))
             .put("spec", ObjectValue.of("cidrs", ListValue.of(Value.of(network + "/" + prefix))))
             .build();
-    var _ = client.requests().create(SERVICE_CIDRS, "", range);
+    client.requests().create(SERVICE_CIDRS, "", range);
   }
 }

@@ -72,7 +72,7 @@ public final class ManifestCheck {
       checkCustom(object, crd);
     } else {
       // The cluster or a plugin may have the CRD.
-      var _ = needsValidation(object, /* isNamespaced= */ true);
+      needsValidation(object, /* isNamespaced= */ true);
     }
   }
 

@@ -139,7 +139,7 @@ public final class ManifestClient {
   public Optional<String> whyNotApplicable(GroupVersionResource resource, ObjectValue object) {
     int known = warnings.size();
     try {
-      var _ = dryRun.apply(resource, "", object);
+      dryRun.apply(resource, "", object);
       return Optional.empty();
     } catch (ApiFailure e) {
       Matcher reason = NOT_APPLICABLE.matcher(e.status().message());
@@ -151,11 +151,11 @@ public final class ManifestClient {
 
   void applyStatus(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
     try {
-      var _ = strict.apply(resource, "status", object);
+      strict.apply(resource, "status", object);
     } catch (ApiFailure e) {
       rethrowUnlessOnlyApplyFails(e);
       ObjectKey key = new ObjectKey(Metadata.text(object, "namespace"), Metadata.name(object));
-      var _ = strict.patch(resource, key, "status", Patch.merge(object));
+      strict.patch(resource, key, "status", Patch.merge(object));
     }
   }
 
@@ -176,7 +176,7 @@ public final class ManifestClient {
             .put("metadata", ObjectValue.of("name", Value.of(key.name())))
             .build();
     try {
-      var _ = plain.create(GroupVersionResource.core(resource), key.namespace(), object);
+      plain.create(GroupVersionResource.core(resource), key.namespace(), object);
     } catch (ApiFailure e) {
       if (!e.status().reason().equals("AlreadyExists")) {
         throw e;

@@ -111,9 +111,8 @@ final class ManifestHistory {
 
   void save() throws StorageException, InterruptedException {
     if (!unsaved.isEmpty()) {
-      var _ =
-          StoreRetries.whileUnavailable(
-              () -> store.commit(new Commit(List.of(), unsaved, ReadOptions.latest().deadline())));
+      StoreRetries.whileUnavailable(
+          () -> store.commit(new Commit(List.of(), unsaved, ReadOptions.latest().deadline())));
       unsaved.clear();
     }
   }

@@ -282,7 +282,7 @@ public final class ManifestLoader {
         // The labels of `default` and `kube-system` matter to selectors and to Pod Security.
         ObjectValue labels = value.object("metadata", "labels").orElse(ObjectValue.empty());
         ObjectValue patch = ObjectValue.of("metadata", ObjectValue.of("labels", labels));
-        var _ = client.requests().patch(NAMESPACES, key, "", Patch.merge(patch));
+        client.requests().patch(NAMESPACES, key, "", Patch.merge(patch));
       }
       return;
     }
@@ -291,10 +291,11 @@ public final class ManifestLoader {
       namespaces.add(key.namespace());
     }
     try {
-      var _ =
-          object.is("Service")
-              ? new ExportedServices(client, warning -> warn(object, warning)).restore(value)
-              : client.restore(resource.address(), value);
+      if (object.is("Service")) {
+        new ExportedServices(client, warning -> warn(object, warning)).restore(value);
+      } else {
+        client.restore(resource.address(), value);
+      }
       written++;
     } catch (ApiFailure e) {
       // The server has just created its own.

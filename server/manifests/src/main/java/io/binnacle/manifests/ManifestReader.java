@@ -178,7 +178,7 @@ final class ManifestReader {
     int firstLine = source.firstLine();
     String message = String.valueOf(error.getMessage());
     try {
-      var _ = parseYaml("\n".repeat(firstLine - 1) + document);
+      parseYaml("\n".repeat(firstLine - 1) + document);
     } catch (MalformedException inPlace) {
       message = String.valueOf(inPlace.getMessage());
     }

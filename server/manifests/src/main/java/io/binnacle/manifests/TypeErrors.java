@@ -135,7 +135,7 @@ public final class TypeErrors {
 
   private Optional<IllTypedException> decodingError(ObjectValue part) {
     try {
-      var _ = resource.decode(part);
+      resource.decode(part);
       return Optional.empty();
     } catch (IllTypedException e) {
       return Optional.of(e);

@@ -39,11 +39,10 @@ public final class EmergencyExit {
   /// Ends the process, even if standard error is a pipe that nobody reads.
   public static void end(String reason) {
     try {
-      var _ =
-          Thread.ofPlatform()
-              .name("exit-message")
-              .start(() -> write(message(reason)))
-              .join(WRITE_TIMEOUT);
+      Thread.ofPlatform()
+          .name("exit-message")
+          .start(() -> write(message(reason)))
+          .join(WRITE_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

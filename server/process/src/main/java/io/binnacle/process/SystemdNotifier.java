@@ -73,7 +73,7 @@ public final class SystemdNotifier {
       MemorySegment keepAlive = Arena.global().allocateFrom("WATCHDOG=1");
       while (interval.isPositive()) {
         // A later one makes up for a failure.
-        var _ = notifier.send(keepAlive);
+        notifier.send(keepAlive);
         Thread.sleep(interval);
       }
     } catch (InterruptedException e) {

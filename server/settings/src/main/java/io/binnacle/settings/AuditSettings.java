@@ -100,7 +100,7 @@ public final class AuditSettings {
   }
 
   private LogOptions log(Configuration configuration) throws ConfigurationException {
-    var _ = configuration.get(logDelivery.version);
+    configuration.get(logDelivery.version);
     return new LogOptions(
         configuration.text(logPath),
         new Rotation(
@@ -114,7 +114,7 @@ public final class AuditSettings {
   }
 
   private WebhookOptions webhook(Configuration configuration) throws ConfigurationException {
-    var _ = configuration.get(webhookDelivery.version);
+    configuration.get(webhookDelivery.version);
     return new WebhookOptions(
         configuration.get(webhookConfigFile),
         configuration.get(webhookInitialBackoff),

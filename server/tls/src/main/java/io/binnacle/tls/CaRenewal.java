@@ -110,7 +110,7 @@ public final class CaRenewal {
                 .orElse(subject);
       }
     }
-    var _ = files.readOrCreateCa(subject, clock);
+    files.readOrCreateCa(subject, clock);
   }
 
   /// Returns why a certificate is not valid now, such as `expired at TIME`.

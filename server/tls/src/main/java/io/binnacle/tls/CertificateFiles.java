@@ -112,7 +112,7 @@ public final class CertificateFiles {
 
   static void checkLeaves(Path directory, String ca) throws SpiException {
     for (KeyPairFiles files : existingLeaves(directory, ca)) {
-      var _ = files.readIfIntact();
+      files.readIfIntact();
     }
   }
 

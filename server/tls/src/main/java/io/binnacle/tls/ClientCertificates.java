@@ -251,11 +251,10 @@ public final class ClientCertificates implements CertificateVerifier {
           new PKIXParameters(Set.of(new TrustAnchor(chain.get(last), null)));
       parameters.setRevocationEnabled(false);
       parameters.setDate(Date.from(now));
-      var _ =
-          CertPathValidator.getInstance("PKIX")
-              .validate(
-                  CertificateFactory.getInstance("X.509").generateCertPath(chain.subList(0, last)),
-                  parameters);
+      CertPathValidator.getInstance("PKIX")
+          .validate(
+              CertificateFactory.getInstance("X.509").generateCertPath(chain.subList(0, last)),
+              parameters);
       return Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
       return Optional.of(String.valueOf(e.getMessage()));

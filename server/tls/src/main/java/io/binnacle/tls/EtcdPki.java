@@ -54,15 +54,13 @@ public final class EtcdPki {
             .distinct()
             .toList();
     KeyPairFiles serving = KeyPairFiles.of(directory, SERVING);
-    var _ =
-        serving.readOrRenew(
-            ca,
-            clock,
-            found -> CertificateNames.covers(found, servingNames),
-            () -> ca.issueServing("etcd", servingNames));
-    var _ =
-        KeyPairFiles.of(directory, CLIENT)
-            .readOrRenew(ca, clock, _ -> true, () -> ca.issueClient(ROOT, List.of(STORED_OBJECTS)));
+    serving.readOrRenew(
+        ca,
+        clock,
+        found -> CertificateNames.covers(found, servingNames),
+        () -> ca.issueServing("etcd", servingNames));
+    KeyPairFiles.of(directory, CLIENT)
+        .readOrRenew(ca, clock, _ -> true, () -> ca.issueClient(ROOT, List.of(STORED_OBJECTS)));
     return new EtcdPki(serving, ca.identity().certificate());
   }
 

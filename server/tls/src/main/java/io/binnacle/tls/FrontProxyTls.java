@@ -33,7 +33,7 @@ public final class FrontProxyTls {
   public record OwnCertificate(Path certificate, Path key, Optional<Path> cas) {
     /// @throws SpiException naming the file that cannot be used
     public void check() throws SpiException {
-      var _ = new KeyPairFiles(certificate, key).readMatching();
+      new KeyPairFiles(certificate, key).readMatching();
     }
   }
 

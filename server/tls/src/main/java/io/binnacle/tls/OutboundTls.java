@@ -99,7 +99,7 @@ public final class OutboundTls {
   ///
   /// @throws SpiException naming the file
   public static void checkCa(Path ca) throws SpiException {
-    var _ = verifyingClient(ca, Optional.empty());
+    verifyingClient(ca, Optional.empty());
   }
 
   private static TlsClient verifyingClient(Path ca, Optional<Credentials> credentials)

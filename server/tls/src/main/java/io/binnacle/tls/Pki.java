@@ -45,20 +45,15 @@ public final class Pki {
     PkiRotation.recover(directory, clock);
     CertificateAuthority ca = KeyPairFiles.of(directory, CA).readOrCreateCa("binnacle-ca", clock);
     List<String> servingNames = servingNames(names);
-    var _ =
-        KeyPairFiles.of(directory, SERVING)
-            .readOrRenew(
-                ca,
-                clock,
-                found -> CertificateNames.covers(found, servingNames),
-                () -> ca.issueServing("kube-apiserver", servingNames));
-    var _ =
-        KeyPairFiles.of(directory, ADMIN)
-            .readOrRenew(
-                ca,
-                clock,
-                found -> true,
-                () -> ca.issueClient(ADMIN_USER, List.of("system:masters")));
+    KeyPairFiles.of(directory, SERVING)
+        .readOrRenew(
+            ca,
+            clock,
+            found -> CertificateNames.covers(found, servingNames),
+            () -> ca.issueServing("kube-apiserver", servingNames));
+    KeyPairFiles.of(directory, ADMIN)
+        .readOrRenew(
+            ca, clock, found -> true, () -> ca.issueClient(ADMIN_USER, List.of("system:masters")));
     KeyPairFiles.of(directory, KUBELET_CLIENT)
         .readOrRenew(
             ca,
@@ -83,7 +78,7 @@ public final class Pki {
     }
     CertificateFiles.checkLeaves(directory, CA);
     if (Files.exists(tokenKey(directory)) && Files.exists(tokenPublicKeys(directory))) {
-      var _ = ServiceAccountKeys.read(tokenKey(directory), List.of(tokenPublicKeys(directory)));
+      ServiceAccountKeys.read(tokenKey(directory), List.of(tokenPublicKeys(directory)));
     }
   }
 

@@ -73,14 +73,14 @@ class CaRenewalTest {
     Pki.open(pki(), List.of(), past);
     PkiRotation rotation = new PkiRotation(data, past);
     rotation.enter(rotation.prepare(new SecureRandom()).withPhase(phase));
-    var _ = CaRenewal.renew(data, clock);
+    CaRenewal.renew(data, clock);
     Pki.open(pki(), List.of(), clock);
     assertAllValid();
   }
 
   @Test
   void aLostCertificateIsRebuiltFromItsKeyUnderTheSameName() throws Exception {
-    var _ = KeyPairFiles.of(pki(), "ca").readOrCreateCa("kubernetes", clock);
+    KeyPairFiles.of(pki(), "ca").readOrCreateCa("kubernetes", clock);
     Pki.open(pki(), List.of(), clock);
     String key = Files.readString(pki().resolve("ca.key"));
     Files.delete(pki().resolve("ca.crt"));

@@ -149,13 +149,12 @@ class CertificateRenewalTest {
   }
 
   private void watch(List<Path> files, Reload reload) throws SpiException {
-    var _ =
-        watcher.watch(
-            files,
-            () -> {
-              reload.run();
-              return files;
-            });
+    watcher.watch(
+        files,
+        () -> {
+          reload.run();
+          return files;
+        });
   }
 
   /// The soonest expiry in each file is a metric, which alerts can compare with the time.
@@ -209,8 +208,7 @@ class CertificateRenewalTest {
               });
       int port = listening.getLocalPort();
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        var _ =
-            outboundTls.client(OutboundTls.Backend.KUBELET).handshake(socket, "localhost", port);
+        outboundTls.client(OutboundTls.Backend.KUBELET).handshake(socket, "localhost", port);
         return shown.get(60, TimeUnit.SECONDS);
       }
     }

@@ -77,7 +77,7 @@ class EtcdPkiTest {
   void keepsExistingCaAndSharesItWithJoiningServers() throws Exception {
     Path first = server("a");
     FrontProxyTls.open(first, clock);
-    var _ = KeyPairFiles.of(first, PeerTls.CA).readOrCreateCa("peers", clock);
+    KeyPairFiles.of(first, PeerTls.CA).readOrCreateCa("peers", clock);
     CertificateAuthority own = KeyPairFiles.of(first, "etcd/ca").readOrCreateCa("x", clock);
     Path second = data.resolve("b");
 

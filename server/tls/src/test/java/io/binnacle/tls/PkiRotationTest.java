@@ -55,7 +55,7 @@ class PkiRotationTest {
   void kubeletsCanTrustEitherCaAfterSwitch() throws Exception {
     CaRotation rotation = start();
     files.enter(rotation.withPhase(RotationPhase.SWITCHED));
-    var _ = CertificateFiles.renew(data, clock, Duration.ofDays(1000));
+    CertificateFiles.renew(data, clock, Duration.ofDays(1000));
     assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.oldCa())).isTrue();
     assertThat(isAccepted(certificates(Pki.KUBELET_CLIENT), rotation.newCa())).isTrue();
 

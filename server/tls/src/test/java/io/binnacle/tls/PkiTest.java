@@ -54,7 +54,7 @@ class PkiTest {
   void everyFileIsForcedToTheDiskBeforeItGetsItsName() throws Exception {
     List<String> forced;
     try (ForcedFiles recording = new ForcedFiles()) {
-      var _ = open(NOW, NAMES);
+      open(NOW, NAMES);
       forced = recording.in(directory).stream().map(Path::toString).toList();
     }
     try (Stream<Path> files = Files.list(directory)) {

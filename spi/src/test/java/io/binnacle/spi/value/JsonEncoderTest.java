@@ -1,12 +1,12 @@
 package io.binnacle.spi.value;
 
-import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class JsonEncoderTest {
     ObjectValue large = ObjectValue.of("part", part).with("text", Value.of("x".repeat(5000)));
     ObjectValue whole = ObjectValue.of("large", large);
     for (int i = 0; i < 10; i++) {
-      var _ = whole.toJsonBytes();
+      whole.toJsonBytes();
     }
 
     assertThat(part.json).asString(UTF_8).isEqualTo("{\"inner\":{\"a\":1}}");

@@ -52,7 +52,7 @@ class LocalClustersIT {
   @AfterEach
   void deleteClusters() throws Exception {
     for (Path cluster : clusterDirectories()) {
-      var _ = cluster("delete --name " + cluster.getFileName());
+      cluster("delete --name " + cluster.getFileName());
     }
   }
 

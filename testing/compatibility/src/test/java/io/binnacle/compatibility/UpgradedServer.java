@@ -101,7 +101,7 @@ final class UpgradedServer implements AutoCloseable {
   void kill() throws Exception {
     Background running = server.orElseThrow();
     running.process().destroyForcibly();
-    var _ = running.awaitEnd();
+    running.awaitEnd();
   }
 
   void awaitOutput(String text) throws Exception {

@@ -1,12 +1,12 @@
 package io.binnacle.servertests;
 
-import io.binnacle.clients.http.StreamedResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
+import io.binnacle.clients.http.StreamedResponse;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
 import java.io.IOException;
@@ -186,7 +186,7 @@ class BetaApisTest {
             if (bundle.text("metadata", "labels", "served").isPresent()) {
               return true;
             }
-            var _ = client.delete(BUNDLES + "/" + bundle.text("metadata", "name").orElseThrow());
+            client.delete(BUNDLES + "/" + bundle.text("metadata", "name").orElseThrow());
           }
           return false;
         });
@@ -273,7 +273,7 @@ class BetaApisTest {
     assertThat(client.send("POST", path, YAML, request.formatted(owner, "b", key)).message())
         .contains("could not verify proof-of-possession signature");
     create(path, request.formatted(owner, "a", key));
-    var _ = client.delete(configMaps + "/a?propagationPolicy=Orphan");
+    client.delete(configMaps + "/a?propagationPolicy=Orphan");
     Polling.eventually(() -> client.get(configMaps + "/a").status() == 404);
 
     assertThat(client.get(path + "/a").object().items("metadata", "ownerReferences")).isEmpty();

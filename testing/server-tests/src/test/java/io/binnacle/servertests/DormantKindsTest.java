@@ -107,11 +107,11 @@ class DormantKindsTest {
                 .object()
                 .hasTextAt("1", "status", "used", "count/" + NAME));
 
-    var _ = client.delete(namespace);
+    client.delete(namespace);
     awaitGone(namespace);
     assertThat(client.get(path + "/a").status()).isEqualTo(404);
 
-    var _ = client.delete(CRDS + "/" + NAME);
+    client.delete(CRDS + "/" + NAME);
     awaitGone(CRDS + "/" + NAME);
     collectGarbage("/api/v1/namespaces/default/configmaps", "kind: ConfigMap");
   }

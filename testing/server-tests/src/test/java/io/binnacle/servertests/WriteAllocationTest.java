@@ -126,7 +126,7 @@ class WriteAllocationTest {
     for (int round = 0; round < ROUNDS; round++) {
       RawRequest request = requests.apply(round);
       var sent = Allocations.measure(() -> server.handleAsAdmin(request));
-      var _ = bodyOf(sent.result());
+      bodyOf(sent.result());
       least = Math.min(least, sent.bytes());
     }
     return least;

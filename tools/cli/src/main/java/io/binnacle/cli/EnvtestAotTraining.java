@@ -1,11 +1,11 @@
 package io.binnacle.cli;
 
-import io.binnacle.spi.SpiException;
 import io.binnacle.embeddedserver.envtest.HostedApiServer;
 import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags;
 import io.binnacle.embeddedserver.envtest.flags.EtcdFlags;
 import io.binnacle.embeddedserver.envtest.flags.KnownFlags;
 import io.binnacle.embeddedserver.envtest.flags.ParsedFlags;
+import io.binnacle.spi.SpiException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,10 @@ final class EnvtestAotTraining {
 
   /// @param directory has no plugins
   static void run(Path directory) throws SpiException {
-    var _ = EtcdFlags.parse(List.of("--listen-client-urls=" + ETCD));
+    EtcdFlags.parse(List.of("--listen-client-urls=" + ETCD));
     List<String> flags = List.of("--etcd-servers=" + ETCD, "--authorization-mode=RBAC");
-    var _ =
-        ApiServerFlags.translate(
-            ParsedFlags.parse(KnownFlags.ofApiServer(), flags), Map.of(), directory);
+    ApiServerFlags.translate(
+        ParsedFlags.parse(KnownFlags.ofApiServer(), flags), Map.of(), directory);
     HostedApiServer.warmUp(directory);
   }
 }

@@ -11,7 +11,7 @@ record ContextClassLoader(ClassLoader previous) implements AutoCloseable {
   static {
     // The JDK's timer thread never ends, and keeps the context class loader of its first user.
     try (ContextClassLoader _ = enter(ClassLoader.getSystemClassLoader())) {
-      var _ = new CompletableFuture<>().completeOnTimeout(true, 0, TimeUnit.NANOSECONDS);
+      new CompletableFuture<>().completeOnTimeout(true, 0, TimeUnit.NANOSECONDS);
     }
   }
 

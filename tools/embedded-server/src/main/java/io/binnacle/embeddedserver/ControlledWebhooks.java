@@ -37,7 +37,7 @@ final class ControlledWebhooks implements WebhookClient {
     return switch (effect.orElse(null)) {
       case Effect.Refuse(int status) -> throw failure(status);
       case Effect.FailAfterCommit(int status) -> {
-        var _ = send(webhook, clientConfig, review, timeout);
+        send(webhook, clientConfig, review, timeout);
         throw failure(status);
       }
       case Effect.Delay(Duration delay) -> {

@@ -244,7 +244,7 @@ final class EmbeddedServer implements EmbeddedControlPlane {
         server.localProcesses().redirect(each, local);
       }
       // The webhook configurations may have just been created.
-      var _ = time.awaitIdle(MAX_WAIT_FOR_CACHES);
+      time.awaitIdle(MAX_WAIT_FOR_CACHES);
     }
   }
 

@@ -33,7 +33,7 @@ public final class ServerInstrumentation {
     instruments.started();
     SharedSettings shared = new SharedSettings(settings);
     // This use is the caller's, who also closes the settings.
-    var _ = shared.retain();
+    shared.retain();
     return new EmbeddedServer(shared, server, instruments);
   }
 }

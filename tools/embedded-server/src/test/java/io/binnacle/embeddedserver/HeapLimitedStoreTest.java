@@ -235,7 +235,7 @@ class HeapLimitedStoreTest {
   }
 
   private static void commit(Store store, Change change) throws StorageException {
-    var _ = store.commit(new Commit(List.of(), List.of(change), Deadline.usual()));
+    store.commit(new Commit(List.of(), List.of(change), Deadline.usual()));
   }
 
   private static Bytes key(String name) {

@@ -69,7 +69,7 @@ class IdleControlPlaneTest {
   @BeforeAll
   static void start() throws Exception {
     ControlledTime time = new ControlledTime(Duration.ZERO, SYSTEM);
-    var _ = SYSTEM.follow(new Progress(time));
+    SYSTEM.follow(new Progress(time));
     List<String> flags = List.of("--controllers=*", "--scheduler", "--nodes=1");
     EmbeddedSettings settings =
         EmbeddedSettings.of(flags, JarLocation.folder(), MemoryDirectory.create());

@@ -223,7 +223,7 @@ final class ManifestObjectValidator {
     Subject subject = new Subject(workload, pod.template());
     AdmissionWarnings ofPlugins = new AdmissionWarnings();
     // The warnings of the kind itself repeat those about the template.
-    var _ = ofPlugins.during(() -> dryRun(subject, workload.with(pod.pod())));
+    ofPlugins.during(() -> dryRun(subject, workload.with(pod.pod())));
     ofPlugins.all().stream()
         .map(AdmissionWarnings.Warning::text)
         .distinct()
@@ -242,9 +242,8 @@ final class ManifestObjectValidator {
   private List<String> dryRun(Subject subject, ManifestObject object) {
     try {
       placeholders.createFor(subject, object);
-      var _ =
-          client.dryRunCreate(
-              catalog.get().ofKind(object.type()).orElseThrow().address(), object.value());
+      client.dryRunCreate(
+          catalog.get().ofKind(object.type()).orElseThrow().address(), object.value());
     } catch (ApiFailure e) {
       report.addRejection(subject, e);
     }

@@ -134,7 +134,7 @@ public final class ManifestValidation {
       server.enforcePolicies();
       accepted.forEach(check::checkAgain);
     }
-    var _ = apply(byNeed.getOrDefault(false, List.of()));
+    apply(byNeed.getOrDefault(false, List.of()));
     return report.problems();
   }
 

@@ -128,10 +128,9 @@ final class PlaceholderObjects {
             .with("kind", Value.of(kind))
             .with("metadata", metadata);
     // Restored objects skip admission, so no policy of the manifests can reject this one.
-    var _ =
-        client.restore(
-            resource.get(),
-            Metadata.withUid(placeholder, new UUID(0, seen.size()), Instant.EPOCH.toString()));
+    client.restore(
+        resource.get(),
+        Metadata.withUid(placeholder, new UUID(0, seen.size()), Instant.EPOCH.toString()));
     return true;
   }
 }

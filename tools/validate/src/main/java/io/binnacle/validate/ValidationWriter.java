@@ -33,7 +33,7 @@ final class ValidationWriter {
       return client.dryRunCreate(resource, object.forApply());
     }
     if (object.hasConversionWebhook()) {
-      var _ = client.dryRunCreate(resource, object.forApply());
+      client.dryRunCreate(resource, object.forApply());
       value = value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
     }
     ObjectKey key = new ObjectKey(Metadata.text(value, "namespace"), object.name());
@@ -48,7 +48,7 @@ final class ValidationWriter {
     ObjectValue stored = exists ? client.apply(resource, value) : client.create(resource, value);
     Optional<ObjectValue> copy = AdmissionPolicies.warningCopy(object);
     if (copy.isPresent() && !key.name().isEmpty()) {
-      var _ = client.apply(resource, copy.get());
+      client.apply(resource, copy.get());
     }
     return stored;
   }

@@ -34,7 +34,7 @@ record Defragmentation(List<Target> members, Deadline deadline) {
           && isLeader(call(member, Rpc.STATUS, StatusRequest.getDefaultInstance()))) {
         MoveLeaderRequest move =
             MoveLeaderRequest.newBuilder().setTargetID(successors.getFirst()).build();
-        var _ = call(member, Rpc.MOVE_LEADER, move);
+        call(member, Rpc.MOVE_LEADER, move);
       }
       defragment(member);
     }
@@ -46,8 +46,8 @@ record Defragmentation(List<Target> members, Deadline deadline) {
 
   /// Returns when the member has also applied the writes that it missed meanwhile.
   private void defragment(Target member) throws StorageException {
-    var _ = call(member, Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
-    var _ = call(member, Rpc.RANGE, member.member().probeRequest());
+    call(member, Rpc.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+    call(member, Rpc.RANGE, member.member().probeRequest());
   }
 
   private <Q, R> R call(Target member, Rpc<Q, R> rpc, Q request) throws StorageException {

@@ -85,7 +85,7 @@ public final class EtcdClient implements AutoCloseable {
             State.SLOW,
             deadline,
             target -> {
-              var _ = send(target, Rpc.RANGE, barrier, Rpc.requireLeader(), deadline);
+              send(target, Rpc.RANGE, barrier, Rpc.requireLeader(), deadline);
               return send(
                   target, Rpc.LEASE_LEASES, Empty.getDefaultInstance(), new Metadata(), deadline);
             });
@@ -159,7 +159,7 @@ public final class EtcdClient implements AutoCloseable {
 
   /// Defragments the serving members, so that the others keep serving.
   public void defragment(Deadline deadline) throws StorageException {
-    var _ = members.next(State.SLOW, deadline);
+    members.next(State.SLOW, deadline);
     new Defragmentation(members.inState(State.SERVING), deadline).run();
   }
 

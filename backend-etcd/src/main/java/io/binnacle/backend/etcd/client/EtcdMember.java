@@ -121,7 +121,7 @@ final class EtcdMember {
         isChecked = true;
       }
       Deadline deadline = Deadline.after(PROBE_TIMEOUT);
-      var _ = UnaryCall.start(current, Rpc.RANGE, probe, Rpc.requireLeader(), deadline).await();
+      UnaryCall.start(current, Rpc.RANGE, probe, Rpc.requireLeader(), deadline).await();
       StatusResponse status =
           UnaryCall.start(
                   current, Rpc.STATUS, StatusRequest.getDefaultInstance(), new Metadata(), deadline)
@@ -161,7 +161,7 @@ final class EtcdMember {
     channel = null;
     if (current != null) {
       try {
-        var _ = current.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
+        current.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -190,6 +190,6 @@ final class EtcdMember {
   }
 
   void awaitStopped(Deadline deadline) throws InterruptedException {
-    var _ = prober.join(deadline.remaining());
+    prober.join(deadline.remaining());
   }
 }

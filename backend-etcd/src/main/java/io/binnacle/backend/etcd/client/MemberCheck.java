@@ -121,7 +121,7 @@ final class MemberCheck {
   private static boolean accepts(ManagedChannel channel, TxnRequest request)
       throws StatusException {
     try {
-      var _ = call(channel, Rpc.TXN, request, LIMITS_TIMEOUT);
+      call(channel, Rpc.TXN, request, LIMITS_TIMEOUT);
       return true;
     } catch (StatusException e) {
       if (EtcdErrors.rejection(e.getStatus())

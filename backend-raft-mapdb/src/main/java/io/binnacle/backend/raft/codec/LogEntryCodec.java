@@ -53,7 +53,7 @@ public final class LogEntryCodec {
   public static byte[] encode(List<Operation> operations) {
     int size = writeEntry(operations, OutputStream.nullOutputStream());
     ExactOutput bytes = new ExactOutput(size);
-    var _ = writeEntry(operations, bytes);
+    writeEntry(operations, bytes);
     return bytes.array();
   }
 
@@ -122,7 +122,7 @@ public final class LogEntryCodec {
             return Bytes.empty();
           }
         };
-    var _ = decode(skippingValues);
+    decode(skippingValues);
   }
 
   /// An encoded entry.

@@ -189,7 +189,7 @@ public final class StoreStateMachine {
   }
 
   private Outcome endLease(long leaseId, List<StoreRevision> newRevisions) throws StorageException {
-    var _ = leases.find(leaseId);
+    leases.find(leaseId);
     change(leases.keys(leaseId).stream().<Change>map(Change.Delete::new).toList(), newRevisions);
     leases.remove(leaseId);
     return new Outcome.Done();

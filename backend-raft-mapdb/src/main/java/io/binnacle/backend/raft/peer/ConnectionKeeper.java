@@ -49,17 +49,16 @@ final class ConnectionKeeper {
   }
 
   private void requestProgress(String member) {
-    var _ =
-        connections
-            .call(member, ConnectionType.RAFT, CallKind.PROGRESS.code(), new byte[0])
-            .whenComplete(
-                (applied, failure) -> {
-                  if (failure != null) {
-                    meters.countSendFailure(member);
-                  } else if (status.otherLeader().equals(Optional.of(member))) {
-                    condition.onLeaderResponse(ByteBuffer.wrap(applied).getLong());
-                  }
-                });
+    connections
+        .call(member, ConnectionType.RAFT, CallKind.PROGRESS.code(), new byte[0])
+        .whenComplete(
+            (applied, failure) -> {
+              if (failure != null) {
+                meters.countSendFailure(member);
+              } else if (status.otherLeader().equals(Optional.of(member))) {
+                condition.onLeaderResponse(ByteBuffer.wrap(applied).getLong());
+              }
+            });
   }
 
   /// Also measures how fast the member responds.
@@ -67,15 +66,14 @@ final class ConnectionKeeper {
     byte[] report = condition.report().encode();
     boolean isMeasured = status.others().contains(member);
     long sent = System.nanoTime();
-    var _ =
-        CallKind.REPORT
-            .request(connections, member, report)
-            .whenComplete(
-                (_, failure) -> {
-                  if (isMeasured) {
-                    measure(member, Duration.ofNanos(System.nanoTime() - sent), failure);
-                  }
-                });
+    CallKind.REPORT
+        .request(connections, member, report)
+        .whenComplete(
+            (_, failure) -> {
+              if (isMeasured) {
+                measure(member, Duration.ofNanos(System.nanoTime() - sent), failure);
+              }
+            });
   }
 
   private void measure(String member, Duration roundTrip, @Nullable Throwable failure) {
@@ -105,10 +103,9 @@ final class ConnectionKeeper {
                         () -> CallKind.REPORT.request(connections, member, report).join(),
                         VIRTUAL_THREADS))
             .toArray(CompletableFuture<?>[]::new);
-    var _ =
-        CompletableFuture.allOf(calls)
-            .orTimeout(LAST_REPORT_MILLIS, TimeUnit.MILLISECONDS)
-            .handle((_, failure) -> failure == null)
-            .join();
+    CompletableFuture.allOf(calls)
+        .orTimeout(LAST_REPORT_MILLIS, TimeUnit.MILLISECONDS)
+        .handle((_, failure) -> failure == null)
+        .join();
   }
 }

@@ -60,7 +60,7 @@ final class SnapshotValuePositions {
     for (StoredValue value : values) {
       long[] pieces = new long[SnapshotSection.pieces(value.length())];
       Arrays.setAll(pieces, _ -> remaining.nextLong());
-      var _ = snapshot.moveHere(value, pieces);
+      snapshot.moveHere(value, pieces);
     }
   }
 }

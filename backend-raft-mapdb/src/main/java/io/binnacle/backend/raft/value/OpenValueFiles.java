@@ -78,7 +78,7 @@ public final class OpenValueFiles {
     if (SUPPORTED) {
       current.add(file);
     } else {
-      var _ = file.evacuateAndClose();
+      file.evacuateAndClose();
     }
     return file;
   }

@@ -64,9 +64,9 @@ class SnapshotListCacheTest {
   }
 
   private void settle() throws IOException {
-    var _ = listing.files();
+    listing.files();
     nanos.addAndGet(Duration.ofSeconds(4).toNanos());
-    var _ = listing.files();
+    listing.files();
   }
 
   private static void create(Path directory, long index) throws IOException {

@@ -78,7 +78,7 @@ record ForcedResync(ControllerClient client, ControlledTime time, WriteRecorder 
     ObjectValue patch =
         TestCluster.parse("metadata: {annotations: {binnacle.io/requested-at: " + yaml + "}}");
     for (ObjectKey lease : leases) {
-      var _ = call(() -> client.patch(LEASES, lease, "", Patch.merge(patch)));
+      call(() -> client.patch(LEASES, lease, "", Patch.merge(patch)));
     }
   }
 }

@@ -335,18 +335,17 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private static void ignoringAbsence(Call<?> call) {
-    var _ =
-        call(
-            () -> {
-              try {
-                return call.run() != null;
-              } catch (ControllerClient.ApiFailure e) {
-                if (e.status().code() != 404) {
-                  throw e;
-                }
-                return false;
-              }
-            });
+    call(
+        () -> {
+          try {
+            return call.run() != null;
+          } catch (ControllerClient.ApiFailure e) {
+            if (e.status().code() != 404) {
+              throw e;
+            }
+            return false;
+          }
+        });
   }
 
   /// A call that may fail.

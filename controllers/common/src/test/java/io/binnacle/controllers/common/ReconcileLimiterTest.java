@@ -61,7 +61,7 @@ class ReconcileLimiterTest {
     assertThat(getsTurn("next")).isTrue();
 
     busy.forEach(Turn::close);
-    var _ = takeAllTurns();
+    takeAllTurns();
     assertThat(getsTurn("one-more")).isFalse();
   }
 
@@ -88,12 +88,12 @@ class ReconcileLimiterTest {
         };
     assertThatThrownBy(() -> limiter.reconcile(key("web"), fails)).isSameAs(denied);
 
-    var _ = takeAllTurns();
+    takeAllTurns();
     for (int retry = 0; retry < 2; retry++) {
       assertThatThrownBy(() -> limiter.reconcile(key("web"), fails)).isSameAs(denied);
     }
 
-    var _ = limiter.reconcile(key("web"), _ -> new Result.Done());
+    limiter.reconcile(key("web"), _ -> new Result.Done());
     assertThat(getsTurn("web")).as("after a success, it waits like the others").isFalse();
   }
 }

@@ -65,7 +65,7 @@ record ScaleTarget(GroupVersionResource resource, Scale scale) {
     for (int attempt = 1; ; attempt++) {
       try {
         Scale resized = current.withSpec(spec -> spec.withReplicas(replicas));
-        var _ = client.update(resource, "scale", resized.json());
+        client.update(resource, "scale", resized.json());
         return;
       } catch (ApiFailure e) {
         if (e.kind() != ErrorKind.CONFLICT || attempt == MAX_ATTEMPTS) {

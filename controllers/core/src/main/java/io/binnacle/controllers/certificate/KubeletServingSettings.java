@@ -36,8 +36,8 @@ public record KubeletServingSettings(
     allowedRanges = List.copyOf(allowedRanges);
     serverNodes = List.copyOf(serverNodes);
     serverAddresses = List.copyOf(serverAddresses);
-    var _ = HostAllowList.parse(allowedNames, allowedRanges);
-    var _ = podRanges(clusterCidr);
+    HostAllowList.parse(allowedNames, allowedRanges);
+    podRanges(clusterCidr);
   }
 
   HostAllowList parseAllowList() {

@@ -58,7 +58,7 @@ public record SigningSettings(
     for (Signer signer : Signer.values()) {
       Optional<CaFiles> files = filesOf(signer, serverKeys);
       if (files.isPresent() && checked.add(files.get())) {
-        var _ = SigningCa.read(files.get().certificate(), files.get().key());
+        SigningCa.read(files.get().certificate(), files.get().key());
       }
     }
   }

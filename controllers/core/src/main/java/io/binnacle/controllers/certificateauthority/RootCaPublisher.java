@@ -49,7 +49,7 @@ public final class RootCaPublisher extends QueueingController {
   public static RootCaPublisher of(Settings settings, PluginContext context) throws SpiException {
     RootCaPublisher publisher = new RootCaPublisher(context);
     RootCaFile file = RootCaFile.of(settings.rootCaFile(), context);
-    var _ = context.watchFiles(List.of(file.path()), () -> publisher.load(file));
+    context.watchFiles(List.of(file.path()), () -> publisher.load(file));
     return publisher;
   }
 

@@ -45,7 +45,7 @@ public final class TrustBundlePublisher extends QueueingController {
       throws SpiException {
     TrustBundlePublisher publisher = new TrustBundlePublisher(context);
     RootCaFile file = RootCaFile.of(settings.rootCaFile(), context);
-    var _ = context.watchFiles(List.of(file.path()), () -> publisher.load(file));
+    context.watchFiles(List.of(file.path()), () -> publisher.load(file));
     return publisher;
   }
 

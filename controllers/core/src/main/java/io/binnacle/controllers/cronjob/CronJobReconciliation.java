@@ -41,7 +41,7 @@ final class CronJobReconciliation {
   /// @param ownedJobs the Jobs of the CronJob
   void updateJobs(List<Job> ownedJobs, TypedInformer<Job> jobs) throws SpiException {
     for (Job job : JobHistory.surplus(cronJob, ownedJobs)) {
-      var _ = delete(referenceTo(job));
+      delete(referenceTo(job));
     }
     status = status.withLastSuccessfulTime(JobHistory.lastSuccess(cronJob, ownedJobs));
     for (Job job : ownedJobs) {

@@ -191,7 +191,7 @@ final class Rollout {
       }
     }
     if (!isReduced && !hasOldPods()) {
-      var _ = scaleCurrent();
+      scaleCurrent();
     }
   }
 

@@ -183,7 +183,11 @@ public final class EndpointsController extends QueueingController {
   private static void write(Endpoints desired, boolean isNew, TypedClient client)
       throws SpiException {
     try {
-      var _ = isNew ? client.create(desired) : client.update(desired);
+      if (isNew) {
+        client.create(desired);
+      } else {
+        client.update(desired);
+      }
     } catch (ApiFailure e) {
       if (isNew && NAMESPACE_TERMINATING.matches(e)) {
         return;

@@ -68,7 +68,7 @@ public final class GarbageCollector extends QueueingController implements Lifecy
 
   @Override
   public void start() throws SpiException {
-    var _ = kinds.refresh();
+    kinds.refresh();
   }
 
   @Override

@@ -57,7 +57,7 @@ final class ObjectWrites {
     Optional<Patch> change =
         read(node).map(object -> MetadataPatch.withoutOwners(object, released));
     if (change.isPresent()) {
-      var _ = patch(node, change.get());
+      patch(node, change.get());
     }
   }
 
@@ -125,7 +125,7 @@ final class ObjectWrites {
   void removeFinalizer(GraphNode node, String finalizer) throws SpiException {
     Optional<AnyObject> latest = read(node);
     if (latest.isPresent() && latest.get().hasFinalizer(finalizer)) {
-      var _ = patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));
+      patch(node, MetadataPatch.withoutFinalizer(latest.get(), finalizer));
     }
   }
 }

@@ -188,8 +188,7 @@ final class JobReconciliation {
             && status.uncountedTerminatedPods().succeeded().isEmpty()
             && status.uncountedTerminatedPods().failed().isEmpty();
     Optional<JobOutcome> reached = outcome.filter(_ -> isOver);
-    var _ =
-        write(written, reached.map(decided -> decided.conclude(complete, now)).orElse(complete));
+    write(written, reached.map(decided -> decided.conclude(complete, now)).orElse(complete));
     reached.ifPresent(decided -> recordOutcome(decided, status.succeeded()));
     finalizerRemoval.check();
     return reached.isPresent();

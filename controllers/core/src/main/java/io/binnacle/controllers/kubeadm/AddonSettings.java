@@ -27,9 +27,8 @@ public record AddonSettings(
   public AddonSettings {
     addons = List.copyOf(addons);
     addons.forEach(Addon::requireKnown);
-    var _ =
-        ClusterConfiguration.parse(
-            controlPlaneEndpoint, clusterCidr, serviceClusterIpRange, imageRepository);
+    ClusterConfiguration.parse(
+        controlPlaneEndpoint, clusterCidr, serviceClusterIpRange, imageRepository);
   }
 
   ClusterConfiguration cluster() {

@@ -56,7 +56,7 @@ public final class KubeadmController extends QueueingController implements RoleO
             .rootCaFile()
             .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
             .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required"));
-    var _ = context.watchFiles(List.of(file), () -> controller.loadCaBundle(file));
+    context.watchFiles(List.of(file), () -> controller.loadCaBundle(file));
     return controller;
   }
 

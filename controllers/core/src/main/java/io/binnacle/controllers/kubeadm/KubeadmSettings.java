@@ -24,9 +24,8 @@ public record KubeadmSettings(
     Optional<Path> rootCaFile) {
 
   public KubeadmSettings {
-    var _ =
-        ClusterConfiguration.parse(
-            controlPlaneEndpoint, clusterCidr, serviceClusterIpRange, imageRepository);
+    ClusterConfiguration.parse(
+        controlPlaneEndpoint, clusterCidr, serviceClusterIpRange, imageRepository);
   }
 
   ClusterConfiguration cluster() {

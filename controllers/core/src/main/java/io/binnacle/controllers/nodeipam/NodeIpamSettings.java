@@ -32,7 +32,7 @@ public record NodeIpamSettings(
   public NodeIpamSettings {
     if (allocateNodeCidrs) {
       check(parse(clusterCidr), nodeCidrMaskSize, nodeCidrMaskSizeIpv4, nodeCidrMaskSizeIpv6);
-      var _ = parse(serviceClusterIpRange);
+      parse(serviceClusterIpRange);
     }
   }
 

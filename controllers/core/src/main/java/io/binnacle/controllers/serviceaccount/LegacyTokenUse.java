@@ -68,7 +68,7 @@ record LegacyTokenUse(Instant now, Duration period) {
 
   static boolean isDate(String text) {
     try {
-      var _ = LocalDate.parse(text);
+      LocalDate.parse(text);
       return true;
     } catch (DateTimeParseException malformed) {
       return false;

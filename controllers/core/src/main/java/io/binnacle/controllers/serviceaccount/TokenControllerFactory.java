@@ -1,12 +1,12 @@
 package io.binnacle.controllers.serviceaccount;
 
-import java.nio.charset.StandardCharsets;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.controller.Controller;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,17 +36,16 @@ public final class TokenControllerFactory {
     Optional<Path> caFile =
         settings.rootCaFile().or(() -> serverKeys.map(keys -> keys.resolve("ca.crt")));
     TokenController controller = new TokenController(context);
-    var _ =
-        context.watchFiles(
-            Stream.concat(Stream.of(key), caFile.stream()).toList(),
-            () -> {
-              TokenSecret content =
-                  new TokenSecret(
-                      caFile.isPresent() ? Optional.of(read(caFile.get())) : Optional.empty(),
-                      SecretTokenSigner.read(key, issuer, context.clock()));
-              controller.setContent(content);
-              return content;
-            });
+    context.watchFiles(
+        Stream.concat(Stream.of(key), caFile.stream()).toList(),
+        () -> {
+          TokenSecret content =
+              new TokenSecret(
+                  caFile.isPresent() ? Optional.of(read(caFile.get())) : Optional.empty(),
+                  SecretTokenSigner.read(key, issuer, context.clock()));
+          controller.setContent(content);
+          return content;
+        });
     return controller;
   }
 

@@ -54,7 +54,7 @@ record PodReconciliation(
     }
     List<Surplus> surplus = surplus();
     for (Surplus each : surplus) {
-      var _ = control.claims().setOwners(each.pod(), each.ordinal());
+      control.claims().setOwners(each.pod(), each.ordinal());
     }
     if (surplus.isEmpty()) {
       return true;
@@ -71,13 +71,13 @@ record PodReconciliation(
     ConcurrentCalls.slowStart(
             ordinalsToEnsure(),
             ordinal -> {
-              var _ = ensure(ordinal); // The other pods do not wait until it is available.
+              ensure(ordinal); // The other pods do not wait until it is available.
             })
         .check();
     ConcurrentCalls.slowStart(
             surplus(),
             each -> {
-              var _ = control.claims().setOwners(each.pod(), each.ordinal());
+              control.claims().setOwners(each.pod(), each.ordinal());
               control.delete(each.pod());
             })
         .check();

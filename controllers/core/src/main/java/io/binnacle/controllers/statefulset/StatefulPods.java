@@ -77,7 +77,7 @@ final class StatefulPods {
   void restoreClaims(Pod pod, int ordinal) throws SpiException {
     claims.create(pod, ordinal);
     try {
-      var _ = claims.setOwners(pod, ordinal);
+      claims.setOwners(pod, ordinal);
     } catch (SpiException e) {
       recordFailure("Update", pod, e);
       throw e;

@@ -128,7 +128,7 @@ final class PvcBinder {
 
   private static void keepPending(PersistentVolumeClaim claim, StorageWrites writes)
       throws SpiException {
-    var _ = writes.saveStatus(claim, Binding.withoutVolume(claim, "Pending"));
+    writes.saveStatus(claim, Binding.withoutVolume(claim, "Pending"));
   }
 
   private void findVolume(PersistentVolumeClaim claim, StorageWrites writes) throws SpiException {
@@ -201,7 +201,7 @@ final class PvcBinder {
     }
     Optional<String> name = objects.defaultClass().map(StorageClass::name);
     if (name.isPresent()) {
-      var _ = writes.save(claim, claim.withSpec(spec -> spec.withStorageClassName(name)));
+      writes.save(claim, claim.withSpec(spec -> spec.withStorageClassName(name)));
     }
     return name.isPresent();
   }

@@ -56,13 +56,13 @@ final class StorageWrites {
     PersistentVolume bound =
         setPhase(save(volume, Binding.volumeBoundTo(volume, claim)), "Bound", "");
     PersistentVolumeClaim bindingClaim = save(claim, Binding.claimBoundTo(claim, bound));
-    var _ = saveStatus(bindingClaim, Binding.withVolume(bindingClaim, bound));
+    saveStatus(bindingClaim, Binding.withVolume(bindingClaim, bound));
     reports.forget(claim.key());
   }
 
   /// Unbinds a volume from its claim, so that it is available again.
   void unbind(PersistentVolume volume) throws SpiException {
-    var _ = setPhase(save(volume, Binding.unbound(volume)), "Available", "");
+    setPhase(save(volume, Binding.unbound(volume)), "Available", "");
   }
 
   /// Records an Event about a claim or a volume, unless it is the same as the last one.

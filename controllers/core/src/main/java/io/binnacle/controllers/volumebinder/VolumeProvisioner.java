@@ -112,7 +112,7 @@ final class VolumeProvisioner {
               : "Simulated volumes are only for hollow nodes, and node \"%s\" is not one";
       fail(claim, message.formatted(nodeName.get()), writes);
       // Without the annotation the scheduler chooses another node.
-      var _ = writes.save(claim, claim.withoutAnnotation(StorageFields.SELECTED_NODE));
+      writes.save(claim, claim.withoutAnnotation(StorageFields.SELECTED_NODE));
       return;
     }
     PersistentVolume volume =

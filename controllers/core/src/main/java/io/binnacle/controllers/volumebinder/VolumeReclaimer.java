@@ -24,7 +24,7 @@ final class VolumeReclaimer {
 
   Result reconcile(PersistentVolume volume, StorageWrites writes) throws SpiException {
     if (StorageFields.claimUidOf(volume).isEmpty()) {
-      var _ = writes.setPhase(volume, "Available", "");
+      writes.setPhase(volume, "Available", "");
       return new Result.Done();
     }
     Optional<PersistentVolumeClaim> claim = claimOf(volume, writes);
@@ -35,7 +35,7 @@ final class VolumeReclaimer {
     if (boundVolume.isEmpty()) {
       reportIncompatibleMode(volume, claim.get(), writes);
     } else if (boundVolume.equals(volume.name())) {
-      var _ = writes.setPhase(volume, "Bound", "");
+      writes.setPhase(volume, "Bound", "");
     } else if (StorageFields.hasAnnotation(volume, SimulatedVolumes.PROVISIONED_BY)
         && volume.spec().persistentVolumeReclaimPolicy().equals("Delete")) {
       return release(volume, writes);
@@ -117,7 +117,7 @@ final class VolumeReclaimer {
       case VolumeDeletion.OfObject _ -> {
         // The finalizer goes last, since a volume that is not being deleted would get it again.
         if (volume.isBeingDeleted()) {
-          var _ = writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
+          writes.save(volume, volume.withoutFinalizer(CsiMigration.IN_TREE_FINALIZER));
         } else {
           deleteObject(volume, writes);
         }

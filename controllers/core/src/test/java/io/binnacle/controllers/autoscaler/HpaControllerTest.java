@@ -65,10 +65,9 @@ class HpaControllerTest {
 
   static void serve(TestCluster cluster, GroupVersionResource resource, String kind) {
     String name = resource.qualifiedResource();
-    var _ =
-        cluster.create(
-            DEFINITIONS,
-            """
+    cluster.create(
+        DEFINITIONS,
+        """
             metadata:
               name: %s
               annotations: {api-approved.kubernetes.io: unapproved}
@@ -83,8 +82,8 @@ class HpaControllerTest {
                 schema:
                   openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
             """
-                .formatted(
-                    name, resource.group(), resource.resource(), resource.resource(), kind, kind));
+            .formatted(
+                name, resource.group(), resource.resource(), resource.resource(), kind, kind));
     eventually(
         name + " is served",
         () -> Conditions.isTrue(AnyObject.of(cluster.get(DEFINITIONS, name)), "Established"));
@@ -96,10 +95,9 @@ class HpaControllerTest {
   }
 
   static void createDeployment(TestCluster cluster, String name, int replicas) {
-    var _ =
-        cluster.create(
-            DEPLOYMENTS,
-            """
+    cluster.create(
+        DEPLOYMENTS,
+        """
             metadata: {name: %s}
             spec:
               replicas: %d
@@ -108,21 +106,20 @@ class HpaControllerTest {
                 metadata: {labels: {app: %s}}
                 spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(name, replicas, name, name));
+            .formatted(name, replicas, name, name));
   }
 
   private static void createAutoscaler(String name, String metrics) {
-    var _ =
-        cluster.create(
-            AUTOSCALERS,
-            """
+    cluster.create(
+        AUTOSCALERS,
+        """
             metadata: {name: %s}
             spec:
               scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %s}
               maxReplicas: 10
               metrics: [%s]
             """
-                .formatted(name, name, metrics));
+            .formatted(name, name, metrics));
   }
 
   private static Optional<Long> replicas(String name) {
@@ -148,26 +145,24 @@ class HpaControllerTest {
   @Test
   void followsTheUsageOfPods() {
     createDeployment(cluster, "web", 1);
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: web-1, labels: {app: web}}
             spec:
               containers: [{name: main, image: none, resources: {requests: {cpu: 100m}}}]
             """);
     cluster.runPod("web-1");
-    var _ = cluster.patch(PODS, "web-1", "status", "status: {startTime: \"2020-01-01T00:00:00Z\"}");
+    cluster.patch(PODS, "web-1", "status", "status: {startTime: \"2020-01-01T00:00:00Z\"}");
     createAutoscaler(
         "web",
         "{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization:"
             + " 50}}}");
     afterRounds(
         "there are no metrics", () -> hasReason("web", "ScalingActive", "FailedGetResourceMetric"));
-    var _ =
-        cluster.create(
-            POD_METRICS,
-            """
+    cluster.create(
+        POD_METRICS,
+        """
             apiVersion: metrics.k8s.io/v1beta1
             kind: PodMetrics
             metadata: {name: web-1, labels: {app: web}}
@@ -190,8 +185,7 @@ class HpaControllerTest {
     cluster.advance(SYNC_PERIOD.multipliedBy(6));
     assertThat(cluster.get(AUTOSCALERS, "web")).as("the status is quiet").isEqualTo(autoscaler);
 
-    var _ =
-        cluster.patch(POD_METRICS, "web-1", "", "containers: [{name: main, usage: {cpu: 10m}}]");
+    cluster.patch(POD_METRICS, "web-1", "", "containers: [{name: main, usage: {cpu: 10m}}]");
     afterRounds("there is one replica", () -> replicas("web").equals(Optional.of(1L)));
   }
 
@@ -202,10 +196,9 @@ class HpaControllerTest {
         "worker",
         "{type: External, external: {metric: {name: queues}, target: {type: AverageValue,"
             + " averageValue: 10}}}");
-    var _ =
-        cluster.create(
-            QUEUES,
-            """
+    cluster.create(
+        QUEUES,
+        """
             apiVersion: external.metrics.k8s.io/v1beta1
             kind: ExternalMetricValue
             metadata: {name: a}
@@ -222,7 +215,7 @@ class HpaControllerTest {
     cluster.advance(SYNC_PERIOD);
     assertThat(replicas("slow")).contains(10L);
 
-    var _ = cluster.patch(AUTOSCALERS, "slow", "", "spec: {maxReplicas: 5}");
+    cluster.patch(AUTOSCALERS, "slow", "", "spec: {maxReplicas: 5}");
     assertThat(replicas("slow")).contains(10L);
     cluster.advance(SYNC_PERIOD);
     assertThat(replicas("slow")).contains(5L);
@@ -257,7 +250,7 @@ class HpaControllerTest {
     String name = kind.toLowerCase(Locale.ROOT);
     createAutoscaler(name, "");
     String target = "spec: {scaleTargetRef: {kind: %s, name: absent}}".formatted(kind);
-    var _ = cluster.patch(AUTOSCALERS, name, "", target);
+    cluster.patch(AUTOSCALERS, name, "", target);
     cluster.advance(SYNC_PERIOD);
 
     assertThat(messageOf(name, "AbleToScale")).endsWith(message);

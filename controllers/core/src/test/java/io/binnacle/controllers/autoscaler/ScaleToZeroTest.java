@@ -45,7 +45,7 @@ class ScaleToZeroTest {
   }
 
   private static void setQueueLength(int length) {
-    var _ = cluster.patch(HpaControllerTest.QUEUES, "a", "", "value: '" + length + "'");
+    cluster.patch(HpaControllerTest.QUEUES, "a", "", "value: '" + length + "'");
   }
 
   private static HorizontalPodAutoscaler autoscaler() {
@@ -68,15 +68,13 @@ class ScaleToZeroTest {
   @Test
   void wakesOnlyAWorkloadThatItHasScaledToZero() {
     HpaControllerTest.createDeployment(cluster, "worker", 1);
-    var _ =
-        cluster.create(
-            HpaControllerTest.QUEUES,
-            "{apiVersion: external.metrics.k8s.io/v1beta1, kind: ExternalMetricValue,"
-                + " metadata: {name: a}, value: '0'}");
-    var _ =
-        cluster.create(
-            AUTOSCALERS,
-            """
+    cluster.create(
+        HpaControllerTest.QUEUES,
+        "{apiVersion: external.metrics.k8s.io/v1beta1, kind: ExternalMetricValue,"
+            + " metadata: {name: a}, value: '0'}");
+    cluster.create(
+        AUTOSCALERS,
+        """
             metadata: {name: worker}
             spec:
               scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: worker}
@@ -94,12 +92,12 @@ class ScaleToZeroTest {
 
     setQueueLength(0);
     awaitState(0, "ScaledToZero", "ScaledToZero");
-    var _ = cluster.patch(AUTOSCALERS, "worker", "", "spec: {minReplicas: 2}");
+    cluster.patch(AUTOSCALERS, "worker", "", "spec: {minReplicas: 2}");
     awaitState(2, "ScaledToZero", "NotScaledToZero");
     assertThat(autoscaler().status().observedGeneration()).contains(2L);
 
     setQueueLength(25);
-    var _ = cluster.patch(DEPLOYMENTS, "worker", "", "spec: {replicas: 0}");
+    cluster.patch(DEPLOYMENTS, "worker", "", "spec: {replicas: 0}");
     awaitState(0, "ScalingActive", "ScalingDisabled");
   }
 
@@ -146,16 +144,15 @@ class ScaleToZeroTest {
   @Test
   void evaluatesANewOrChangedAutoscalerAtOnce() {
     HpaControllerTest.createDeployment(cluster, "prompt", 20);
-    var _ =
-        cluster.create(
-            AUTOSCALERS,
-            """
+    cluster.create(
+        AUTOSCALERS,
+        """
             metadata: {name: prompt}
             spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: prompt}, maxReplicas: 10}
             """);
     assertThat(cluster.get(DEPLOYMENTS, "prompt").integer("spec", "replicas")).contains(10L);
 
-    var _ = cluster.patch(AUTOSCALERS, "prompt", "", "spec: {maxReplicas: 5}");
+    cluster.patch(AUTOSCALERS, "prompt", "", "spec: {maxReplicas: 5}");
     assertThat(cluster.get(DEPLOYMENTS, "prompt").integer("spec", "replicas")).contains(5L);
   }
 }

@@ -114,19 +114,17 @@ class BootstrapTokenTest {
 
   @Test
   void theClusterInfoIsSignedWithEachToken() {
-    var _ =
-        cluster.create(
-            CONFIG_MAPS,
-            """
+    cluster.create(
+        CONFIG_MAPS,
+        """
             metadata: {name: cluster-info, namespace: kube-public}
             data: {kubeconfig: first, jws-kubeconfig-gone00: old, other: kept}
             """);
     eventually("an old signature is removed", () -> !clusterInfo().has("jws-kubeconfig-gone00"));
     assertThat(clusterInfo().text("other")).contains("kept");
 
-    var _ =
-        cluster.create(
-            BootstrapTokenSecret.SECRETS, secretOf("abcdef", "abcdef", "secret", "true", ""));
+    cluster.create(
+        BootstrapTokenSecret.SECRETS, secretOf("abcdef", "abcdef", "secret", "true", ""));
     eventually("it is signed", () -> clusterInfo().has("jws-kubeconfig-abcdef"));
     Optional<String> first = clusterInfo().text("jws-kubeconfig-abcdef");
 
@@ -147,12 +145,10 @@ class BootstrapTokenTest {
   @Test
   void expiredTokensAreDeleted() {
     String soon = cluster.now().plusMillis(600).toString();
-    var _ =
-        cluster.create(
-            BootstrapTokenSecret.SECRETS, secretOf("forever", "lasts0", "secret", "true", ""));
-    var _ =
-        cluster.create(
-            BootstrapTokenSecret.SECRETS, secretOf("expire", "expire", "secret", "true", soon));
+    cluster.create(
+        BootstrapTokenSecret.SECRETS, secretOf("forever", "lasts0", "secret", "true", ""));
+    cluster.create(
+        BootstrapTokenSecret.SECRETS, secretOf("expire", "expire", "secret", "true", soon));
     eventually("the token is deleted", () -> !exists("expire"));
     assertThat(cluster.now()).isAfter(Instant.parse(soon));
     cluster.remains("the other one stays", () -> exists("forever"));

@@ -76,14 +76,13 @@ class CertificateControllersTest {
   }
 
   private static void create(String name, String signer, byte[] request, String usages) {
-    var _ =
-        cluster.create(
-            CertificateSigningRequest.TYPE.resource(),
-            """
+    cluster.create(
+        CertificateSigningRequest.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec: {signerName: %s, request: %s, usages: [%s], expirationSeconds: 3600}
             """
-                .formatted(name, signer, Base64.getEncoder().encodeToString(request), usages));
+            .formatted(name, signer, Base64.getEncoder().encodeToString(request), usages));
   }
 
   private static ObjectValue get(String name) {
@@ -203,19 +202,18 @@ class CertificateControllersTest {
 
   @Test
   void kubeletsGetServingCertificatesOnceTheirNodeHasTheAddresses() throws Exception {
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: worker}");
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: other}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: worker}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: other}");
     createAsNode("worker", "own-address", "IP=10.0.0.7");
     createAsNode("worker", "service-address", "IP=10.96.0.1");
     createAsNode("worker", "other-node", "DNS=other");
     assertThat(Csrs.isSigned(CertificateSigningRequest.of(get("own-address")))).isFalse();
 
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            "worker",
-            "status",
-            """
+    cluster.patch(
+        Node.TYPE.resource(),
+        "worker",
+        "status",
+        """
             status:
               addresses:
               - {type: InternalIP, address: 10.0.0.7}
@@ -242,10 +240,9 @@ class CertificateControllersTest {
     ObjectValue published =
         TestCluster.call(() -> cluster.client().patch(configMaps, addresses, "", entry));
     assertThat(published.object("data").orElseThrow().names()).as("with this server").hasSize(2);
-    var _ =
-        cluster.create(
-            Node.TYPE.resource(),
-            """
+    cluster.create(
+        Node.TYPE.resource(),
+        """
             metadata: {name: impostor}
             status:
               addresses:
@@ -271,12 +268,11 @@ class CertificateControllersTest {
   }
 
   private static void report(String node, String type, String address) {
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            node,
-            "status",
-            "status: {addresses: [{type: %s, address: %s}]}".formatted(type, address));
+    cluster.patch(
+        Node.TYPE.resource(),
+        node,
+        "status",
+        "status: {addresses: [{type: %s, address: %s}]}".formatted(type, address));
   }
 
   private static boolean isSigned(String name) {
@@ -294,7 +290,7 @@ class CertificateControllersTest {
   /// The name and the key of the ConfigMap are in the stores of users, so they must never change.
   @Test
   void aNodeKeepsTheHostsOfItsFirstCertificateUntilAnAdministratorChangesThem() throws Exception {
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: moving}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: moving}");
     report("moving", "InternalIP", "10.1.0.1");
     createAsNode("moving", "first", "IP=10.1.0.1");
     assertThat(isSigned("first")).isTrue();
@@ -303,7 +299,7 @@ class CertificateControllersTest {
 
     report("moving", "InternalIP", "10.1.0.2");
     createAsNode("moving", "moved", "IP=10.1.0.2");
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: successor}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: successor}");
     report("successor", "InternalIP", "10.1.0.1");
     createAsNode("successor", "taken", "IP=10.1.0.1");
     assertThat(isSigned("moved")).isFalse();
@@ -311,13 +307,13 @@ class CertificateControllersTest {
 
     var pin = new ObjectKey("kube-system", "serving-hosts.moving");
     var edit = Patch.merge(TestCluster.parse("data: {hosts: '10.1.0.1, 10.1.0.2'}"));
-    var _ = cluster.client().patch(ConfigMap.TYPE.resource(), pin, "", edit);
+    cluster.client().patch(ConfigMap.TYPE.resource(), pin, "", edit);
     assertThat(isSigned("moved")).isTrue();
   }
 
   @Test
   void aQualifiedNodeNameIsNotApprovedByDefault() throws Exception {
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: vault.example.com}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: vault.example.com}");
     report("vault.example.com", "Hostname", "vault.example.com");
 
     createAsNode("vault.example.com", "qualified", "DNS=vault.example.com");
@@ -327,10 +323,9 @@ class CertificateControllersTest {
 
   @Test
   void aPinGrowsOnlyUntilShortlyAfterTheCloudHasInitializedTheNode() throws Exception {
-    var _ =
-        cluster.create(
-            Node.TYPE.resource(),
-            """
+    cluster.create(
+        Node.TYPE.resource(),
+        """
             metadata: {name: booting}
             spec: {taints: [{key: node.cloudprovider.kubernetes.io/uninitialized, effect: NoSchedule}]}
             """);
@@ -366,13 +361,12 @@ class CertificateControllersTest {
 
   @Test
   void theMarkerOfAnEarlierReleasePinsItsNodesOnce() throws Exception {
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: old.example.com}");
+    cluster.create(Node.TYPE.resource(), "metadata: {name: old.example.com}");
     report("old.example.com", "Hostname", "old.example.com");
 
-    var _ =
-        cluster.create(
-            ConfigMap.TYPE.resource(),
-            "metadata: {name: binnacle-serving-allow-list, namespace: kube-system}");
+    cluster.create(
+        ConfigMap.TYPE.resource(),
+        "metadata: {name: binnacle-serving-allow-list, namespace: kube-system}");
 
     assertThat(findInKubeSystem("binnacle-serving-allow-list")).isEmpty();
     createAsNode("old.example.com", "renewal", "DNS=old.example.com");
@@ -393,19 +387,18 @@ class CertificateControllersTest {
                 "impersonate-group", List.of("system:nodes", "system:masters")));
     LoopbackClient worker =
         new LoopbackClient(cluster.client(), raw -> cluster.handle(raw.withHeaders(headers)));
-    var _ =
-        worker.create(
-            CertificateSigningRequest.TYPE.resource(),
-            "",
-            TestCluster.parse(
-                """
+    worker.create(
+        CertificateSigningRequest.TYPE.resource(),
+        "",
+        TestCluster.parse(
+            """
                 metadata: {name: %s}
                 spec:
                   signerName: kubernetes.io/kubelet-serving
                   request: %s
                   usages: [digital signature, server auth]
                 """
-                    .formatted(name, Base64.getEncoder().encodeToString(request))));
+                .formatted(name, Base64.getEncoder().encodeToString(request))));
   }
 
   @Test

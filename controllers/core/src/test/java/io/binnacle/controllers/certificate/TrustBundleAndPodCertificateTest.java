@@ -78,11 +78,10 @@ class TrustBundleAndPodCertificateTest {
   }
 
   private static void createBundle(String name, String signer, String certificates) {
-    var _ =
-        cluster.create(
-            BUNDLES,
-            "{metadata: {name: '%s'}, spec: {signerName: %s, trustBundle: %s}}"
-                .formatted(name, signer, FieldError.quote(certificates)));
+    cluster.create(
+        BUNDLES,
+        "{metadata: {name: '%s'}, spec: {signerName: %s, trustBundle: %s}}"
+            .formatted(name, signer, FieldError.quote(certificates)));
   }
 
   @Test
@@ -92,9 +91,8 @@ class TrustBundleAndPodCertificateTest {
     String second = newCa();
     awaitOnlyBundle(first);
 
-    var _ =
-        cluster.patch(
-            BUNDLES, nameFor(first), "", "spec: {trustBundle: " + FieldError.quote(second) + "}");
+    cluster.patch(
+        BUNDLES, nameFor(first), "", "spec: {trustBundle: " + FieldError.quote(second) + "}");
     awaitOnlyBundle(first);
     cluster.delete(BUNDLES, nameFor(first), "");
     awaitOnlyBundle(first);
@@ -109,10 +107,9 @@ class TrustBundleAndPodCertificateTest {
 
   @Test
   void requestsAreDeletedAfterFifteenMinutes() {
-    var _ =
-        cluster.create(
-            REQUESTS,
-            """
+    cluster.create(
+        REQUESTS,
+        """
             metadata: {name: x}
             spec:
               signerName: example.com/a
@@ -124,7 +121,7 @@ class TrustBundleAndPodCertificateTest {
               nodeUID: c
               stubPKCS10Request: %s
             """
-                .formatted(stubRequest()));
+            .formatted(stubRequest()));
 
     cluster.advance(Duration.ofMinutes(10));
     assertThat(cluster.find(REQUESTS, "x")).isPresent();

@@ -31,7 +31,7 @@ class RootCaPublisherTest {
       eventually("the ConfigMap exists", () -> cluster.find(CONFIG_MAPS, NAME).isPresent());
       Optional<String> certificates = Optional.of(Files.readString(file));
 
-      var _ = cluster.patch(CONFIG_MAPS, NAME, "", "data: {ca.crt: forged, other: text}");
+      cluster.patch(CONFIG_MAPS, NAME, "", "data: {ca.crt: forged, other: text}");
       eventually(
           "it has the certificates alone",
           () -> {

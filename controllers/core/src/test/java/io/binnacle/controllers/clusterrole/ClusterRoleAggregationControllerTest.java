@@ -17,14 +17,13 @@ class ClusterRoleAggregationControllerTest {
   @TempDir private Path directory;
 
   private static void create(TestCluster cluster, String name, String resource) {
-    var _ =
-        cluster.create(
-            ROLES,
-            """
+    cluster.create(
+        ROLES,
+        """
             metadata: {name: %s, labels: {part-of: monitoring}}
             rules: [{apiGroups: [""], resources: [%s], verbs: [get]}]
             """
-                .formatted(name, resource));
+            .formatted(name, resource));
   }
 
   private static List<String> resources(TestCluster cluster, String role) {
@@ -39,17 +38,15 @@ class ClusterRoleAggregationControllerTest {
       create(cluster, "part-b", "pods");
       create(cluster, "part-a", "services");
       create(cluster, "part-c", "pods");
-      var _ =
-          cluster.create(
-              ROLES,
-              """
+      cluster.create(
+          ROLES,
+          """
               metadata: {name: monitoring, labels: {part-of: monitoring}}
               aggregationRule: {clusterRoleSelectors: [{matchLabels: {part-of: monitoring}}]}
               """);
-      var _ =
-          cluster.create(
-              ROLES,
-              """
+      cluster.create(
+          ROLES,
+          """
               metadata: {name: own}
               aggregationRule: {clusterRoleSelectors: [{matchLabels: {part-of: own}}]}
               rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]
@@ -57,7 +54,7 @@ class ClusterRoleAggregationControllerTest {
       assertThat(resources(cluster, "own"))
           .as("while nothing is selected")
           .containsExactly("nodes");
-      var _ = cluster.patch(ROLES, "part-c", "", "metadata: {labels: {part-of: own}}");
+      cluster.patch(ROLES, "part-c", "", "metadata: {labels: {part-of: own}}");
       assertThat(resources(cluster, "own")).containsExactly("pods");
       cluster.delete(ROLES, "part-c", "");
       assertThat(resources(cluster, "own")).isEmpty();
@@ -65,7 +62,7 @@ class ClusterRoleAggregationControllerTest {
           "each rule is there once, in the order of the roles",
           () -> resources(cluster, "monitoring").equals(List.of("services", "pods")));
 
-      var _ = cluster.patch(ROLES, "part-a", "", "metadata: {labels: {part-of: null}}");
+      cluster.patch(ROLES, "part-a", "", "metadata: {labels: {part-of: null}}");
       eventually(
           "a role that is no longer selected gives none",
           () -> resources(cluster, "monitoring").equals(List.of("pods")));

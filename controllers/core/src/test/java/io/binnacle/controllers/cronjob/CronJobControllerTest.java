@@ -68,10 +68,9 @@ class CronJobControllerTest {
   }
 
   private static void create(String schedule, String spec) {
-    var _ =
-        cluster.create(
-            CRON_JOBS,
-            """
+    cluster.create(
+        CRON_JOBS,
+        """
             metadata: {name: report}
             spec:
               schedule: "%s"
@@ -80,18 +79,17 @@ class CronJobControllerTest {
                 spec:
                   template: {spec: {restartPolicy: Never, containers: [{name: main, image: none}]}}
             """
-                    .formatted(schedule)
-                + spec.indent(2));
+                .formatted(schedule)
+            + spec.indent(2));
   }
 
   /// Makes the controller believe that it has missed the start at [#MIDNIGHT].
   private static void missMidnight() {
-    var _ =
-        cluster.patch(
-            CRON_JOBS,
-            "report",
-            "status",
-            "status: {lastScheduleTime: \"%s\"}".formatted(MIDNIGHT.minusSeconds(60)));
+    cluster.patch(
+        CRON_JOBS,
+        "report",
+        "status",
+        "status: {lastScheduleTime: \"%s\"}".formatted(MIDNIGHT.minusSeconds(60)));
   }
 
   private static ObjectValue cronJob() {
@@ -116,12 +114,11 @@ class CronJobControllerTest {
   }
 
   private static void complete(String job) {
-    var _ =
-        cluster.patch(
-            JOBS,
-            job,
-            "status",
-            """
+    cluster.patch(
+        JOBS,
+        job,
+        "status",
+        """
             status:
               startTime: "2024-01-01T00:00:00Z"
               completionTime: "2024-01-01T00:00:05Z"
@@ -179,11 +176,9 @@ class CronJobControllerTest {
     create(yearly(0, 0), "timeZone: Asia/Tokyo\nstartingDeadlineSeconds: 1");
     missMidnight();
     cluster.remains("it is too late", () -> jobs().isEmpty());
-    var _ =
-        cluster.patch(
-            CRON_JOBS, "report", "", "spec: {startingDeadlineSeconds: null, suspend: true}");
+    cluster.patch(CRON_JOBS, "report", "", "spec: {startingDeadlineSeconds: null, suspend: true}");
     cluster.remains("it is suspended", () -> jobs().isEmpty());
-    var _ = cluster.patch(CRON_JOBS, "report", "", "spec: {suspend: false}");
+    cluster.patch(CRON_JOBS, "report", "", "spec: {suspend: false}");
     eventually("a Job exists", () -> jobs().size() == 1);
   }
 
@@ -193,12 +188,8 @@ class CronJobControllerTest {
     create(yearly(0, 0), "timeZone: Asia/Tokyo\nsuspend: true");
     missMidnight();
     cluster.remains("it is suspended", () -> jobs().isEmpty());
-    var _ =
-        cluster.patch(
-            CRON_JOBS,
-            "report",
-            "",
-            "spec: {schedule: '%s', suspend: false}".formatted(yearly(1, 0)));
+    cluster.patch(
+        CRON_JOBS, "report", "", "spec: {schedule: '%s', suspend: false}".formatted(yearly(1, 0)));
     cluster.remains("nothing is due", () -> jobs().isEmpty());
   }
 
@@ -208,12 +199,11 @@ class CronJobControllerTest {
     missMidnight();
     eventually("a Job is active", () -> active() == 1);
     String first = jobs().getFirst();
-    var _ =
-        cluster.patch(CRON_JOBS, "report", "", "spec: {schedule: '%s'}".formatted(yearly(0, 30)));
-    var _ = cluster.patch(CRON_JOBS, "report", "", "metadata: {labels: {a: b}}");
+    cluster.patch(CRON_JOBS, "report", "", "spec: {schedule: '%s'}".formatted(yearly(0, 30)));
+    cluster.patch(CRON_JOBS, "report", "", "metadata: {labels: {a: b}}");
     eventually("an event tells why no Job starts", () -> hasEvent("JobAlreadyActive"));
     assertThat(jobs()).containsExactly(first);
-    var _ = cluster.patch(CRON_JOBS, "report", "", "spec: {concurrencyPolicy: Replace}");
+    cluster.patch(CRON_JOBS, "report", "", "spec: {concurrencyPolicy: Replace}");
     eventually("it is replaced", () -> jobs().size() == 1 && !jobs().contains(first));
     eventually("the new one is active", () -> active() == 1);
   }
@@ -223,10 +213,9 @@ class CronJobControllerTest {
     create(yearly(0, 0), "successfulJobsHistoryLimit: 1");
     ObjectValue owner = cronJob();
     for (String name : List.of("a", "b", "c")) {
-      var _ =
-          cluster.create(
-              JOBS,
-              """
+      cluster.create(
+          JOBS,
+          """
               metadata:
                 name: %s
                 ownerReferences:
@@ -234,7 +223,7 @@ class CronJobControllerTest {
               spec:
                 template: {spec: {restartPolicy: Never, containers: [{name: main, image: none}]}}
               """
-                  .formatted(name, AnyObject.of(owner).uid()));
+              .formatted(name, AnyObject.of(owner).uid()));
     }
     eventually("events wonder about them", () -> hasEvent("UnexpectedJob"));
     List.of("a", "b", "c").forEach(CronJobControllerTest::complete);

@@ -22,36 +22,33 @@ class EarlierJobsTest {
     try (TestCluster cluster =
         TestCluster.start(
             directory, KubernetesRelease.of(version).defaults(), "cronjob-controller")) {
-      var _ =
-          cluster.create(
-              Job.TYPE.resource(),
-              """
+      cluster.create(
+          Job.TYPE.resource(),
+          """
               metadata:
                 name: earlier
                 ownerReferences:
                 - {apiVersion: batch/v1, kind: CronJob, name: report, uid: earlier, controller: true}
               spec: {%s}
               """
-                  .formatted(template));
-      var _ =
-          cluster.patch(
-              Job.TYPE.resource(),
-              "earlier",
-              "status",
-              """
+              .formatted(template));
+      cluster.patch(
+          Job.TYPE.resource(),
+          "earlier",
+          "status",
+          """
               status:
                 startTime: "2024-01-01T00:00:00Z"
                 conditions: [{type: FailureTarget, status: "True"}, {type: Failed, status: "True"}]
               """);
 
-      var _ =
-          cluster.create(
-              CronJob.TYPE.resource(),
-              """
+      cluster.create(
+          CronJob.TYPE.resource(),
+          """
               metadata: {name: report}
               spec: {schedule: '@daily', suspend: true, failedJobsHistoryLimit: 0, jobTemplate: {spec: {%s}}}
               """
-                  .formatted(template));
+              .formatted(template));
 
       assertThat(cluster.list(Job.TYPE.resource())).hasSize(remaining);
     }

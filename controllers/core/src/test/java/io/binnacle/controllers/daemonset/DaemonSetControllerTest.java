@@ -48,7 +48,7 @@ class DaemonSetControllerTest {
   }
 
   private static void createNode(String name) {
-    var _ = cluster.create(NODES, "metadata: {name: %s, labels: {name: %s}}".formatted(name, name));
+    cluster.create(NODES, "metadata: {name: %s, labels: {name: %s}}".formatted(name, name));
   }
 
   @AfterEach
@@ -64,10 +64,9 @@ class DaemonSetControllerTest {
   }
 
   private static void create(String strategy) {
-    var _ =
-        cluster.create(
-            DAEMON_SETS,
-            """
+    cluster.create(
+        DAEMON_SETS,
+        """
             metadata: {name: agent}
             spec:
               selector: {matchLabels: {app: agent}}
@@ -76,7 +75,7 @@ class DaemonSetControllerTest {
                 metadata: {labels: {app: agent}}
                 spec: {containers: [{name: main, image: old}]}
             """
-                .formatted(strategy));
+            .formatted(strategy));
   }
 
   private static List<ObjectValue> pods() {
@@ -102,16 +101,15 @@ class DaemonSetControllerTest {
   }
 
   private static void touch() {
-    var _ = cluster.patch(DAEMON_SETS, "agent", "", "metadata: {labels: {touched: 'yes'}}");
+    cluster.patch(DAEMON_SETS, "agent", "", "metadata: {labels: {touched: 'yes'}}");
   }
 
   private static void changeImage() {
-    var _ =
-        cluster.patch(
-            DAEMON_SETS,
-            "agent",
-            "",
-            "spec: {template: {spec: {containers: [{name: main, image: new}]}}}");
+    cluster.patch(
+        DAEMON_SETS,
+        "agent",
+        "",
+        "spec: {template: {spec: {containers: [{name: main, image: new}]}}}");
   }
 
   @Test
@@ -149,16 +147,15 @@ class DaemonSetControllerTest {
   void followsTaintsAndSelectors() {
     create("{}");
     eventually("each node has one", () -> pods().size() == 3);
-    var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoSchedule}]}");
+    cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoSchedule}]}");
     assertThat(status("numberMisscheduled")).as("until the next change").isZero();
     touch();
     eventually("one pod is misplaced", () -> status("numberMisscheduled") == 1);
     assertThat(pods()).hasSize(3);
-    var _ = cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoExecute}]}");
+    cluster.patch(NODES, "one", "", "spec: {taints: [{key: a, effect: NoExecute}]}");
     eventually("it is deleted", () -> nodesWithPods().equals(List.of("three", "two")));
-    var _ =
-        cluster.patch(
-            DAEMON_SETS, "agent", "", "spec: {template: {spec: {nodeSelector: {name: two}}}}");
+    cluster.patch(
+        DAEMON_SETS, "agent", "", "spec: {template: {spec: {nodeSelector: {name: two}}}}");
     eventually("one node is selected", () -> nodesWithPods().equals(List.of("two")));
     eventually("the status knows", () -> status("desiredNumberScheduled") == 1);
   }
@@ -211,7 +208,7 @@ class DaemonSetControllerTest {
             .map(AnyObject::name)
             .findFirst()
             .orElseThrow();
-    var _ = cluster.patch(PODS, old, "status", "status: {phase: Failed}");
+    cluster.patch(PODS, old, "status", "status: {phase: Failed}");
     eventually("a failed one too", () -> podsWithImage("new") == 2 && pods().size() == 3);
   }
 
@@ -223,7 +220,7 @@ class DaemonSetControllerTest {
         TestCluster.parse("{metadata: {name: restored, labels: {app: agent}}, revision: 5}")
             .with("data", cluster.list(REVISIONS).getFirst().at("data").orElseThrow());
 
-    var _ = cluster.client().create(REVISIONS, "default", restored);
+    cluster.client().create(REVISIONS, "default", restored);
 
     assertThat(cluster.list(REVISIONS))
         .map(revision -> AnyObject.of(revision).label(DaemonPod.HASH))

@@ -90,7 +90,7 @@ class DeploymentControllerTest {
   }
 
   private static void change(String yaml) {
-    var _ = cluster.patch(DEPLOYMENTS, "web", "", yaml);
+    cluster.patch(DEPLOYMENTS, "web", "", yaml);
   }
 
   private static ObjectValue web() {
@@ -191,7 +191,7 @@ class DeploymentControllerTest {
 
   @Test
   void pausesAndScales() {
-    var _ = create("v1", 2, "");
+    create("v1", 2, "");
     awaitRollout("v1", 2);
     change("spec: {paused: true}");
     eventually("the pause is recorded", () -> hasReason(web(), "Progressing", "DeploymentPaused"));
@@ -209,7 +209,7 @@ class DeploymentControllerTest {
 
   @Test
   void keepsProportionsWhenScaledDuringARollout() {
-    var _ = create("v1", 10, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 4}}");
+    create("v1", 10, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 4}}");
     awaitRollout("v1", 10);
     setImage("v2");
     eventually("the rollout waits for new pods", () -> size("v2").equals(Optional.of(4L)));
@@ -222,13 +222,13 @@ class DeploymentControllerTest {
 
   @Test
   void stallsIfScaledToTheSizeOfItsOnlyActiveReplicaSet() {
-    var _ = create("v1", 2, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}");
+    create("v1", 2, "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}");
     awaitRollout("v1", 2);
     change("spec: {paused: true}");
     change("spec: {replicas: 1}");
     String name = AnyObject.of(replicaSet("v1").orElseThrow()).name();
     String outdated = "metadata: {annotations: {%s: '2'}}".formatted(Revisions.DESIRED_REPLICAS);
-    var _ = cluster.patch(REPLICA_SETS, name, "", outdated);
+    cluster.patch(REPLICA_SETS, name, "", outdated);
     setImage("v2");
     change("spec: {paused: false}");
     cluster.remains("no new ReplicaSet exists", () -> replicaSet("v2").isEmpty());
@@ -245,44 +245,44 @@ class DeploymentControllerTest {
             KubernetesRelease.of("1.34").defaults(),
             "deployment-controller",
             "replicaset-controller")) {
-      var _ = old.create(DEPLOYMENTS, manifest("v1", 1, "strategy: {type: Recreate}"));
+      old.create(DEPLOYMENTS, manifest("v1", 1, "strategy: {type: Recreate}"));
       eventually("the pod exists", () -> old.list(PODS).size() == 1);
       String pod = Pod.of(old.list(PODS).getFirst()).name();
-      var _ = old.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
-      var _ = old.patch(DEPLOYMENTS, "web", "", "spec: {template: {spec: {hostname: next}}}");
+      old.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+      old.patch(DEPLOYMENTS, "web", "", "spec: {template: {spec: {hostname: next}}}");
       eventually("it terminates", () -> Pod.of(old.get(PODS, pod)).isBeingDeleted());
-      var _ = old.patch(PODS, pod, "status", "status: {phase: Failed}");
+      old.patch(PODS, pod, "status", "status: {phase: Failed}");
       cluster.remains("there is one ReplicaSet", () -> old.list(REPLICA_SETS).size() == 1);
 
-      var _ = old.patch(PODS, pod, "", "metadata: {finalizers: null}");
+      old.patch(PODS, pod, "", "metadata: {finalizers: null}");
       eventually("the rollout continues", () -> old.list(REPLICA_SETS).size() == 2);
     }
   }
 
   @Test
   void recreatesOnlyWhenAllOldPodsAreGone() {
-    var _ = create("v1", 2, "strategy: {type: Recreate}");
+    create("v1", 2, "strategy: {type: Recreate}");
     awaitRollout("v1", 2);
     String pod = Pod.of(cluster.list(PODS).getFirst()).name();
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     setImage("v2");
     eventually("one old pod is left", () -> images().equals(List.of("v1")));
     cluster.remains("it holds up the new ones", () -> images().equals(List.of("v1")));
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     eventually("the new pods exist", () -> images().equals(List.of("v2", "v2")));
     awaitRollout("v2", 2);
   }
 
   @Test
   void recreateKeepsAnOldReplicaSetWhileItsPodTerminates() {
-    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
+    create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: 0");
     awaitRollout("v1", 1);
     String pod = Pod.of(cluster.list(PODS).getFirst()).name();
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
-    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {replicas: 0}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.patch(DEPLOYMENTS, "web", "", "spec: {replicas: 0}");
     setImage("v2");
     cluster.remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     eventually("the old ReplicaSet is deleted", () -> replicaSet("v1").isEmpty());
   }
 
@@ -290,7 +290,7 @@ class DeploymentControllerTest {
   void pausingRecreateScalesTheOldReplicaSetUpAgain() {
     String pod = pauseRecreateWhileAPodTerminates(1);
     eventually("a replacement for the old pod", () -> cluster.list(PODS).size() == 2);
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     cluster.remains("the old ReplicaSet", () -> replicaSet("v1").isPresent());
   }
 
@@ -298,27 +298,27 @@ class DeploymentControllerTest {
   void pausingRecreateWithoutHistoryDeletesTheOldReplicaSet() {
     String pod = pauseRecreateWhileAPodTerminates(0);
     eventually("the old ReplicaSet is deleted", () -> replicaSet("v1").isEmpty());
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
-    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: false}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: false}");
     eventually("the rollout continues", () -> replicaSet("v2").isPresent());
   }
 
   /// Returns the name of the pod, which a finalizer keeps.
   private String pauseRecreateWhileAPodTerminates(int historyLimit) {
-    var _ = create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: " + historyLimit);
+    create("v1", 1, "strategy: {type: Recreate}\nrevisionHistoryLimit: " + historyLimit);
     awaitRollout("v1", 1);
     String pod = Pod.of(cluster.list(PODS).getFirst()).name();
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     setImage("v2");
     eventually(
         "the Deployment counts no pods", () -> web().integer("status", "replicas").isEmpty());
-    var _ = cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: true}");
+    cluster.patch(DEPLOYMENTS, "web", "", "spec: {paused: true}");
     return pod;
   }
 
   @Test
   void keepsOldReplicaSetsUpToTheHistoryLimit() {
-    var _ = create("v1", 1, "revisionHistoryLimit: 1");
+    create("v1", 1, "revisionHistoryLimit: 1");
     for (String image : List.of("v1", "v2", "v3")) {
       setImage(image);
       awaitRollout(image, 1);
@@ -330,7 +330,7 @@ class DeploymentControllerTest {
   /// Validation rejects such a Deployment, but imported data is not validated.
   @Test
   void doesNotTreatUnknownStrategyAsRecreate() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitRollout("v1", 1);
     Deployment imported =
         Deployment.of(web().withAt(Value.of("Canary"), "spec", "strategy", "type"));
@@ -350,7 +350,7 @@ class DeploymentControllerTest {
 
   @Test
   void reportsARolloutWithoutProgress() {
-    var _ = create("v1", 1, "progressDeadlineSeconds: 1");
+    create("v1", 1, "progressDeadlineSeconds: 1");
     eventually(
         "the deadline is over", () -> hasReason(web(), "Progressing", "ProgressDeadlineExceeded"));
     assertThat(Conditions.isTrue(AnyObject.of(web()), "Progressing")).isFalse();
@@ -359,11 +359,11 @@ class DeploymentControllerTest {
 
   @Test
   void usesAnotherNameIfOneIsTaken() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitRollout("v1", 1);
     String name = AnyObject.of(replicaSet("v1").orElseThrow()).name();
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     eventually("a second one exists", () -> cluster.list(REPLICA_SETS).size() == 2);
     assertThat(cluster.find(REPLICA_SETS, name)).isPresent();
     eventually(
@@ -373,10 +373,9 @@ class DeploymentControllerTest {
 
   @Test
   void stopsCreatingReplicaSetsThatLoseAFieldOfTheTemplate() {
-    var _ =
-        cluster.create(
-            DEPLOYMENTS,
-            """
+    cluster.create(
+        DEPLOYMENTS,
+        """
         metadata: {name: web}
         spec:
           replicas: 0
@@ -391,7 +390,7 @@ class DeploymentControllerTest {
         () -> {
           for (ObjectValue set : cluster.list(REPLICA_SETS)) {
             String patch = "spec: {template: {spec: {hostname: null}}}";
-            var _ = cluster.patch(REPLICA_SETS, AnyObject.of(set).name(), "", patch);
+            cluster.patch(REPLICA_SETS, AnyObject.of(set).name(), "", patch);
           }
           return hasReason(web(), "Progressing", "ReplicaSetCreateError");
         });
@@ -404,13 +403,12 @@ class DeploymentControllerTest {
 
   @Test
   void adoptsReplicaSetsOfADeletedDeployment() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitRollout("v1", 1);
     ObjectValue before = replicaSet("v1").orElseThrow();
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
-    var _ =
-        cluster.patch(
-            REPLICA_SETS, AnyObject.of(before).name(), "", "metadata: {ownerReferences: null}");
+    cluster.patch(
+        REPLICA_SETS, AnyObject.of(before).name(), "", "metadata: {ownerReferences: null}");
     ObjectValue second = create("v1", 1, "");
     eventually(
         "it is adopted",
@@ -425,7 +423,7 @@ class DeploymentControllerTest {
 
   @Test
   void updatesTheCurrentReplicaSetDuringDeletionButDoesNotScaleIt() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitRollout("v1", 1);
     change("metadata: {finalizers: [example.com/hold]}");
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Background");
@@ -449,7 +447,7 @@ class DeploymentControllerTest {
 
   @Test
   void rollsBackToTheRevisionInTheDeprecatedAnnotation() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitRollout("v1", 1);
     setImage("v2");
     awaitRollout("v2", 1);

@@ -45,26 +45,24 @@ class DisruptionControllerTest {
   }
 
   private static void createBudget(String name, String rule) {
-    var _ =
-        cluster.create(
-            BUDGETS,
-            "{metadata: {name: %s}, spec: {selector: {matchLabels: {app: %s}}, %s}}"
-                .formatted(name, name, rule));
+    cluster.create(
+        BUDGETS,
+        "{metadata: {name: %s}, spec: {selector: {matchLabels: {app: %s}}, %s}}"
+            .formatted(name, name, rule));
   }
 
   /// Creates a ready pod that an object controls.
   private static void createPod(String name, String app, String kind, ObjectValue owner) {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata:
               name: %s
               labels: {app: %s}
               ownerReferences: [{%s, name: %s, uid: %s, controller: true}]
             spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(name, app, kind, AnyObject.of(owner).name(), AnyObject.of(owner).uid()));
+            .formatted(name, app, kind, AnyObject.of(owner).name(), AnyObject.of(owner).uid()));
     cluster.runPod(name);
   }
 
@@ -110,29 +108,26 @@ class DisruptionControllerTest {
             });
     evict("web-1");
     eventually("no other may be evicted", () -> hasNumbers("web", 2, 1, 0));
-    var _ = cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 6}");
+    cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 6}");
     eventually("the new number counts", () -> hasNumbers("web", 6, 1, 0));
   }
 
   private static void evict(String pod) throws Exception {
-    var _ =
-        cluster
-            .client()
-            .create(
-                PODS,
-                new ObjectKey("default", pod),
-                "eviction",
-                TestCluster.parse(
-                    "{apiVersion: policy/v1, kind: Eviction, metadata: {name: %s}}"
-                        .formatted(pod)));
+    cluster
+        .client()
+        .create(
+            PODS,
+            new ObjectKey("default", pod),
+            "eviction",
+            TestCluster.parse(
+                "{apiVersion: policy/v1, kind: Eviction, metadata: {name: %s}}".formatted(pod)));
   }
 
   @Test
   void readsTheScaleOfCustomResources() {
-    var _ =
-        cluster.create(
-            DEFINITIONS,
-            """
+    cluster.create(
+        DEFINITIONS,
+        """
             metadata: {name: fleets.example.com}
             spec:
               group: example.com
@@ -201,9 +196,8 @@ class DisruptionControllerTest {
   @Test
   void warnsOfAPodWithSeveralBudgets() {
     createBudget("shared", "minAvailable: 1");
-    var _ =
-        cluster.create(
-            BUDGETS, "{metadata: {name: twin}, spec: {selector: {matchLabels: {app: shared}}}}");
+    cluster.create(
+        BUDGETS, "{metadata: {name: twin}, spec: {selector: {matchLabels: {app: shared}}}}");
     ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
     createPod("shared", "shared", "apiVersion: batch/v1, kind: Job", owner);
 
@@ -215,10 +209,9 @@ class DisruptionControllerTest {
     ObjectValue owner = TestCluster.parse("metadata: {name: gone, uid: gone}");
     createPod("older", "older", "apiVersion: batch/v1, kind: Job", owner);
     createBudget("older", "minAvailable: 1");
-    var _ =
-        cluster.create(
-            BUDGETS, "{metadata: {name: later}, spec: {selector: {matchLabels: {app: older}}}}");
-    var _ = cluster.patch(PODS, "older", "", "metadata: {annotations: {note: any}}");
+    cluster.create(
+        BUDGETS, "{metadata: {name: later}, spec: {selector: {matchLabels: {app: older}}}}");
+    cluster.patch(PODS, "older", "", "metadata: {annotations: {note: any}}");
 
     eventually("the pod has the Event", () -> hasOverlapEvent("older"));
   }
@@ -231,15 +224,13 @@ class DisruptionControllerTest {
 
   @Test
   void resetsStaleDisruptionConditions() {
-    var _ =
-        cluster.create(
-            PODS, "{metadata: {name: spared}, spec: {containers: [{name: main, image: none}]}}");
-    var _ =
-        cluster.patch(
-            PODS,
-            "spared",
-            "status",
-            """
+    cluster.create(
+        PODS, "{metadata: {name: spared}, spec: {containers: [{name: main, image: none}]}}");
+    cluster.patch(
+        PODS,
+        "spared",
+        "status",
+        """
             status:
               conditions:
               - type: DisruptionTarget
@@ -258,10 +249,9 @@ class DisruptionControllerTest {
 
   @Test
   void reportsPodsWithoutAControllerWithTheSelectorAsGoPrintsIt() {
-    var _ =
-        cluster.create(
-            PODS,
-            "{metadata: {name: loose, labels: {app: loose}}, spec: {containers: [{name: a, image: a}]}}");
+    cluster.create(
+        PODS,
+        "{metadata: {name: loose, labels: {app: loose}}, spec: {containers: [{name: a, image: a}]}}");
     createBudget("loose", "maxUnavailable: 1");
 
     assertThat(cluster.list(GroupVersionResource.core("events")))

@@ -43,10 +43,9 @@ class EndpointsControllerTest {
 
   @Test
   void followsThePodsOfAService() {
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(),
-            """
+    cluster.create(
+        Service.TYPE.resource(),
+        """
             metadata: {name: web, labels: {team: blue}}
             spec:
               clusterIP: None
@@ -97,17 +96,15 @@ class EndpointsControllerTest {
 
   @Test
   void revertsOverwrittenEndpointsWhenAPodWithoutAnAddressComesOrGoes() {
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(),
-            "{metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 80}]}}");
+    cluster.create(
+        Service.TYPE.resource(),
+        "{metadata: {name: db}, spec: {selector: {app: db}, ports: [{port: 80}]}}");
     eventually("Endpoints exist", () -> cluster.find(ENDPOINTS, "db").isPresent());
 
     overwrite("db");
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: pending, labels: {app: db}}
             spec: {containers: [{name: main, image: none}]}
             """);
@@ -126,7 +123,7 @@ class EndpointsControllerTest {
     eventually("the deletion has reverted them", () -> subsets("cache").isEmpty());
 
     overwrite("cache");
-    var _ = cluster.patch(Pod.TYPE.resource(), "cache", "", "metadata: {annotations: {a: b}}");
+    cluster.patch(Pod.TYPE.resource(), "cache", "", "metadata: {annotations: {a: b}}");
     eventually("the update has reverted them", () -> subsets("cache").isEmpty());
   }
 
@@ -135,47 +132,43 @@ class EndpointsControllerTest {
     createServiceWithPod("queue");
 
     overwrite("queue");
-    var _ = cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {team: red}}");
+    cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {team: red}}");
     cluster.remains("they are overwritten", () -> subsets("queue").size() == 1);
 
-    var _ = cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {app: other}}");
+    cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {app: other}}");
     eventually("the pod that left has reverted them", () -> subsets("queue").isEmpty());
 
     overwrite("queue");
-    var _ = cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {app: queue}}");
+    cluster.patch(Pod.TYPE.resource(), "queue", "", "metadata: {labels: {app: queue}}");
     eventually("the pod that joined has reverted them", () -> subsets("queue").isEmpty());
   }
 
   /// The pod has no address, and outlasts its deletion.
   private static void createServiceWithPod(String name) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, labels: {app: %s}, finalizers: [example.com/keep]}
             spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(name, name));
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(),
-            "{metadata: {name: %s}, spec: {selector: {app: %s}, ports: [{port: 80}]}}"
-                .formatted(name, name));
+            .formatted(name, name));
+    cluster.create(
+        Service.TYPE.resource(),
+        "{metadata: {name: %s}, spec: {selector: {app: %s}, ports: [{port: 80}]}}"
+            .formatted(name, name));
     eventually("Endpoints exist", () -> cluster.find(ENDPOINTS, name).isPresent());
   }
 
   private static void overwrite(String name) {
-    var _ =
-        cluster.patch(
-            ENDPOINTS, name, "", "subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]");
+    cluster.patch(
+        ENDPOINTS, name, "", "subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]");
     cluster.remains("they are overwritten", () -> subsets(name).size() == 1);
   }
 
   private static void createOwn() {
-    var _ =
-        cluster.create(
-            ENDPOINTS,
-            """
+    cluster.create(
+        ENDPOINTS,
+        """
             metadata: {name: own}
             subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]
             """);
@@ -192,22 +185,19 @@ class EndpointsControllerTest {
           }
         });
     cluster.remains("they exist", () -> cluster.find(ENDPOINTS, "own").isPresent());
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
+    cluster.create(Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
     cluster.remains("they are the same", () -> subsets("own").size() == 1);
   }
 
   private static void restore(String name) {
-    var _ =
-        cluster.create(
-            ENDPOINTS,
-            """
+    cluster.create(
+        ENDPOINTS,
+        """
             metadata:
               name: %s
               labels: {endpoints.kubernetes.io/managed-by: endpoint-controller}
             """
-                .formatted(name));
+            .formatted(name));
   }
 
   @Test
@@ -227,11 +217,10 @@ class EndpointsControllerTest {
 
   @Test
   void warnsOfTheEndpointsOfUsersThatKubernetesDeletesWhenItStarts() {
-    var _ = cluster.create(ENDPOINTS, "metadata: {name: alone}");
-    var _ =
-        cluster.create(
-            ENDPOINTS,
-            "metadata: {name: lock, annotations: {control-plane.alpha.kubernetes.io/leader: a}}");
+    cluster.create(ENDPOINTS, "metadata: {name: alone}");
+    cluster.create(
+        ENDPOINTS,
+        "metadata: {name: lock, annotations: {control-plane.alpha.kubernetes.io/leader: a}}");
 
     cluster.assertResyncWritesNothing();
 

@@ -41,17 +41,14 @@ class EndpointSliceControllerTest {
   }
 
   private static void createNode(String name, String zone) {
-    var _ =
-        cluster.create(
-            NODES,
-            "metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}}"
-                .formatted(name, zone));
-    var _ =
-        cluster.patch(
-            NODES,
-            name,
-            "status",
-            "status: {allocatable: {cpu: 4}, conditions: [{type: Ready, status: \"True\"}]}");
+    cluster.create(
+        NODES,
+        "metadata: {name: %s, labels: {topology.kubernetes.io/zone: %s}}".formatted(name, zone));
+    cluster.patch(
+        NODES,
+        name,
+        "status",
+        "status: {allocatable: {cpu: 4}, conditions: [{type: Ready, status: \"True\"}]}");
   }
 
   @AfterAll
@@ -85,23 +82,21 @@ class EndpointSliceControllerTest {
 
   /// Creates a pod that runs on a node.
   private static void createPod(String name, String node, int port, boolean isReady) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, labels: {app: web}}
             spec:
               nodeName: %s
               containers: [{name: main, image: none, ports: [{name: web, containerPort: %d}]}]
             """
-                .formatted(name, node, port));
+            .formatted(name, node, port));
     String ip = "10.1.0." + name.substring(name.length() - 1);
-    var _ =
-        cluster.patch(
-            Pod.TYPE.resource(),
-            name,
-            "status",
-            """
+    cluster.patch(
+        Pod.TYPE.resource(),
+        name,
+        "status",
+        """
             status:
               phase: Running
               podIP: %s
@@ -109,7 +104,7 @@ class EndpointSliceControllerTest {
               conditions:
               - {type: Ready, status: "%s", lastTransitionTime: "2030-01-01T00:00:00Z"}
             """
-                .formatted(ip, ip, isReady ? "True" : "False"));
+            .formatted(ip, ip, isReady ? "True" : "False"));
   }
 
   /// Returns the slices of the controller; the API server has one of its own.
@@ -198,12 +193,12 @@ class EndpointSliceControllerTest {
       createPod("pod-" + i, "east", 8080, true);
     }
     createPod("pod-5", "east", 9090, true);
-    var _ = createService("web", "publishNotReadyAddresses: true");
+    createService("web", "publishNotReadyAddresses: true");
     eventually("all pods are endpoints", () -> endpoints().size() == 5);
     assertThat(slices())
         .extracting(slice -> slice.items("endpoints").size())
         .containsExactlyInAnyOrder(3, 1, 1);
-    var _ = cluster.patch(Pod.TYPE.resource(), "pod-2", "", "metadata: {labels: {app: other}}");
+    cluster.patch(Pod.TYPE.resource(), "pod-2", "", "metadata: {labels: {app: other}}");
     eventually("a pod with other labels leaves", () -> endpoints().size() == 4);
     cluster.remains("the slices", () -> slices().size() == 3);
   }
@@ -212,25 +207,22 @@ class EndpointSliceControllerTest {
   void hintsAtTheZoneOfEndpoints() {
     createPod("pod-1", "east", 80, true);
     createPod("pod-2", "west", 80, true);
-    var _ = createService("web", "trafficDistribution: PreferSameNode");
+    createService("web", "trafficDistribution: PreferSameNode");
     eventually("both are endpoints", () -> endpoints().size() == 2);
     assertThat(endpoint("pod-2").at("hints"))
         .contains(TestCluster.parse("{forZones: [{name: b}], forNodes: [{name: west}]}"));
-    var _ =
-        cluster.patch(
-            Service.TYPE.resource(), "web", "", "spec: {trafficDistribution: PreferClose}");
+    cluster.patch(Service.TYPE.resource(), "web", "", "spec: {trafficDistribution: PreferClose}");
     eventually(
         "nodes do not count",
         () ->
             endpoint("pod-2")
                 .at("hints")
                 .equals(Optional.of(TestCluster.parse("forZones: [{name: b}]"))));
-    var _ =
-        cluster.patch(
-            Service.TYPE.resource(),
-            "web",
-            "",
-            """
+    cluster.patch(
+        Service.TYPE.resource(),
+        "web",
+        "",
+        """
             metadata: {annotations: {service.kubernetes.io/topology-mode: Auto}}
             spec: {trafficDistribution: null}
             """);
@@ -246,25 +238,23 @@ class EndpointSliceControllerTest {
 
   @Test
   void reportsNoTriggerTimeFromBeforeTheLastChangeOfAPodWithoutAnAddress() {
-    var _ = createService("web", "");
+    createService("web", "");
     createPendingPod("pod-1");
-    var _ =
-        cluster.patch(
-            Pod.TYPE.resource(),
-            "pod-1",
-            "status",
-            """
+    cluster.patch(
+        Pod.TYPE.resource(),
+        "pod-1",
+        "status",
+        """
             status:
               conditions: [{type: Ready, status: "False", lastTransitionTime: "2030-01-01T00:00:00Z"}]
             """);
     createPendingPod("pod-2");
 
-    var _ =
-        cluster.patch(
-            Pod.TYPE.resource(),
-            "pod-1",
-            "status",
-            "status: {podIP: 10.1.0.1, podIPs: [{ip: 10.1.0.1}]}");
+    cluster.patch(
+        Pod.TYPE.resource(),
+        "pod-1",
+        "status",
+        "status: {podIP: 10.1.0.1, podIPs: [{ip: 10.1.0.1}]}");
     eventually("the pod is an endpoint", () -> endpoints().size() == 1);
     assertThat(slices())
         .allSatisfy(
@@ -272,45 +262,40 @@ class EndpointSliceControllerTest {
   }
 
   private static void createPendingPod(String name) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, labels: {app: web}}
             spec: {nodeName: east, containers: [{name: main, image: none}]}
             """
-                .formatted(name));
+            .formatted(name));
   }
 
   @Test
   void waitsForTheNodeOfAPod() {
     createPod("pod-1", "north", 80, true);
-    var _ = createService("web", "");
+    createService("web", "");
     eventually("an empty slice exists", () -> slices().size() == 1);
     cluster.remains("it is empty", () -> endpoints().isEmpty());
     createNode("north", "c");
     eventually("the pod is an endpoint", () -> isReady("pod-1").equals(Optional.of(true)));
-    var _ =
-        cluster.patch(NODES, "north", "", "metadata: {labels: {topology.kubernetes.io/zone: d}}");
+    cluster.patch(NODES, "north", "", "metadata: {labels: {topology.kubernetes.io/zone: d}}");
     assertThat(endpoint("pod-1").text("zone")).as("until the next change").contains("c");
-    var _ = cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: red}}");
+    cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: red}}");
     assertThat(endpoint("pod-1").text("zone")).contains("d");
 
     cluster.delete(NODES, "north", "");
     assertThat(endpoints()).as("until the next change").hasSize(1);
-    var _ = cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: blue}}");
+    cluster.patch(Service.TYPE.resource(), "web", "", "metadata: {labels: {team: blue}}");
     eventually("it is none without its node", () -> endpoints().isEmpty());
   }
 
   @Test
   void leavesServicesWithoutSelectorAlone() {
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
-    var _ =
-        cluster.create(
-            Service.TYPE.resource(),
-            "{metadata: {name: far}, spec: {type: ExternalName, externalName: example.com}}");
+    cluster.create(Service.TYPE.resource(), "{metadata: {name: own}, spec: {ports: [{port: 80}]}}");
+    cluster.create(
+        Service.TYPE.resource(),
+        "{metadata: {name: far}, spec: {type: ExternalName, externalName: example.com}}");
     cluster.remains("no slices", () -> slices().isEmpty());
   }
 }

@@ -49,10 +49,9 @@ class EndpointSliceMirroringControllerTest {
 
   @Test
   void copiesTheEndpointsOfUsers() {
-    var _ =
-        cluster.create(
-            ENDPOINTS,
-            """
+    cluster.create(
+        ENDPOINTS,
+        """
             metadata:
               name: database
               labels: {team: blue}
@@ -63,7 +62,7 @@ class EndpointSliceMirroringControllerTest {
               ports: [{port: 5432}]
             """);
     cluster.remains("no slices without a Service", () -> slices().isEmpty());
-    var _ = cluster.create(SERVICES, "{metadata: {name: database}, spec: {ports: [{port: 5432}]}}");
+    cluster.create(SERVICES, "{metadata: {name: database}, spec: {ports: [{port: 5432}]}}");
     eventually("a slice for each IP family", () -> slices().size() == 2);
     ObjectValue slice =
         slices().stream()
@@ -86,32 +85,30 @@ class EndpointSliceMirroringControllerTest {
                 endpointslice.kubernetes.io/managed-by: endpointslicemirroring-controller.k8s.io
                 """));
 
-    var _ =
-        cluster.patch(
-            ENDPOINTS,
-            "database",
-            "",
-            "subsets: [{addresses: [{ip: 192.0.2.3}], ports: [{port: 5433}]}]");
+    cluster.patch(
+        ENDPOINTS,
+        "database",
+        "",
+        "subsets: [{addresses: [{ip: 192.0.2.3}], ports: [{port: 5433}]}]");
     eventually("one slice is left", () -> slices().size() == 1);
     assertThat(AnyObject.of(slices().getFirst()).name())
         .as("it is the same one with other contents")
         .isEqualTo(AnyObject.of(slice).name());
     assertThat(slices().getFirst().text("metadata", "generateName")).contains("database-");
 
-    var _ = cluster.patch(ENDPOINTS, "database", "", "metadata: {labels: {team: red}}");
+    cluster.patch(ENDPOINTS, "database", "", "metadata: {labels: {team: red}}");
     assertThat(slices().getFirst().text("metadata", "generateName")).isEmpty();
 
-    var _ = cluster.patch(SERVICES, "database", "", "spec: {selector: {app: database}}");
+    cluster.patch(SERVICES, "database", "", "spec: {selector: {app: database}}");
     eventually("none when pods are selected", () -> slices().isEmpty());
   }
 
   @Test
   void skipsEndpointsThatAreNotToBeCopied() {
-    var _ = cluster.create(SERVICES, "{metadata: {name: skip}, spec: {ports: [{port: 80}]}}");
-    var _ =
-        cluster.create(
-            ENDPOINTS,
-            """
+    cluster.create(SERVICES, "{metadata: {name: skip}, spec: {ports: [{port: 80}]}}");
+    cluster.create(
+        ENDPOINTS,
+        """
             metadata: {name: skip, labels: {endpointslice.kubernetes.io/skip-mirror: "true"}}
             subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]
             """);

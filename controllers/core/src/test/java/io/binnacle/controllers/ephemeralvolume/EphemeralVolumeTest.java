@@ -75,7 +75,7 @@ class EphemeralVolumeTest {
 
   @Test
   void leavesClaimsOfOthersAlone() {
-    var _ = cluster.create(CLAIMS, "{metadata: {name: db-scratch}, spec: %s}".formatted(SPEC));
+    cluster.create(CLAIMS, "{metadata: {name: db-scratch}, spec: %s}".formatted(SPEC));
     ObjectValue pod = createPod("db");
     eventually(
         "an Event says why the pod waits",
@@ -102,7 +102,7 @@ class EphemeralVolumeTest {
 
   @Test
   void continuesWhenAConflictingClaimIsGivenToThePod() {
-    var _ = cluster.create(CLAIMS, "{metadata: {name: heir-a}, spec: %s}".formatted(SPEC));
+    cluster.create(CLAIMS, "{metadata: {name: heir-a}, spec: %s}".formatted(SPEC));
     ObjectValue pod =
         cluster.create(
             Pod.TYPE.resource(),
@@ -120,16 +120,15 @@ class EphemeralVolumeTest {
         () ->
             cluster.list(GroupVersionResource.core("events")).stream()
                 .anyMatch(event -> event.hasTextAt("heir", "involvedObject", "name")));
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            "heir-a",
-            "",
-            """
+    cluster.patch(
+        CLAIMS,
+        "heir-a",
+        "",
+        """
             metadata:
               ownerReferences: [{apiVersion: v1, kind: Pod, name: heir, uid: %s, controller: true}]
             """
-                .formatted(AnyObject.of(pod).uid()));
+            .formatted(AnyObject.of(pod).uid()));
     eventually("the other claim exists", () -> cluster.find(CLAIMS, "heir-b").isPresent());
   }
 }

@@ -42,10 +42,9 @@ class DeploymentDeletionTest {
   }
 
   private static void createDeployment() {
-    var _ =
-        cluster.create(
-            DEPLOYMENTS,
-            """
+    cluster.create(
+        DEPLOYMENTS,
+        """
             metadata: {name: web}
             spec:
               replicas: 3
@@ -75,13 +74,13 @@ class DeploymentDeletionTest {
   void deletesTheDeploymentLastInTheForeground() {
     createDeployment();
     String pod = AnyObject.of(cluster.list(PODS).getFirst()).name();
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(DEPLOYMENTS, "web", "propagationPolicy: Foreground");
     eventually("one pod is left", () -> cluster.list(PODS).size() == 1);
     cluster.remains(
         "its owners",
         () -> cluster.list(DEPLOYMENTS).size() == 1 && cluster.list(REPLICA_SETS).size() == 1);
-    var _ = cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
+    cluster.patch(PODS, pod, "", "metadata: {finalizers: null}");
     eventually("all is gone", DeploymentDeletionTest::isAllGone);
   }
 

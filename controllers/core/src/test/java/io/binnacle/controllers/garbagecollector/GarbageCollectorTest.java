@@ -47,7 +47,7 @@ class GarbageCollectorTest {
   @BeforeAll
   static void start() throws Exception {
     cluster = TestCluster.start(directory, "garbage-collector-controller");
-    var _ = cluster.create(NAMESPACES, "metadata: {name: other}");
+    cluster.create(NAMESPACES, "metadata: {name: other}");
   }
 
   @AfterAll
@@ -97,8 +97,8 @@ class GarbageCollectorTest {
   void deletesTheDependentsOfADeletedOwner() {
     ObjectValue owner = create("bg-owner");
     ObjectValue child = create("bg-child", ownedBy(owner));
-    var _ = create("bg-grandchild", ownedBy(child));
-    var _ = create("bg-stranger");
+    create("bg-grandchild", ownedBy(child));
+    create("bg-stranger");
     cluster.remains("all exist", () -> exists("bg-child") && exists("bg-grandchild"));
 
     cluster.delete(CONFIG_MAPS, "bg-owner", "");
@@ -110,37 +110,34 @@ class GarbageCollectorTest {
   void deletesDependentsFirstInTheForeground() {
     ObjectValue owner = create("fg-owner");
     ObjectValue child = create("fg-child", ownedBy(owner));
-    var _ = create("fg-grandchild", ownedBy(child));
-    var _ =
-        cluster.patch(
-            CONFIG_MAPS, "fg-grandchild", "", "metadata: {finalizers: [example.com/wait]}");
+    create("fg-grandchild", ownedBy(child));
+    cluster.patch(CONFIG_MAPS, "fg-grandchild", "", "metadata: {finalizers: [example.com/wait]}");
 
     cluster.delete(CONFIG_MAPS, "fg-owner", "propagationPolicy: Foreground");
     eventually("the last one is being deleted", () -> isBeingDeleted("fg-grandchild"));
     cluster.remains(
         "its owners wait", () -> isBeingDeleted("fg-owner") && isBeingDeleted("fg-child"));
 
-    var _ = cluster.patch(CONFIG_MAPS, "fg-grandchild", "", "metadata: {finalizers: null}");
+    cluster.patch(CONFIG_MAPS, "fg-grandchild", "", "metadata: {finalizers: null}");
     eventually("all are gone", () -> !exists("fg-owner") && !exists("fg-child"));
   }
 
   @Test
   void foregroundDeletionWaitsOnlyForBlockingDependents() {
     ObjectValue owner = create("nb-owner");
-    var _ = create("nb-child", ownedBy(owner).replace("true", "false"));
-    var _ =
-        cluster.patch(CONFIG_MAPS, "nb-child", "", "metadata: {finalizers: [example.com/wait]}");
+    create("nb-child", ownedBy(owner).replace("true", "false"));
+    cluster.patch(CONFIG_MAPS, "nb-child", "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(CONFIG_MAPS, "nb-owner", "propagationPolicy: Foreground");
     eventually("the owner is gone", () -> !exists("nb-owner"));
     eventually("the dependent is being deleted", () -> isBeingDeleted("nb-child"));
-    var _ = cluster.patch(CONFIG_MAPS, "nb-child", "", "metadata: {finalizers: null}");
+    cluster.patch(CONFIG_MAPS, "nb-child", "", "metadata: {finalizers: null}");
   }
 
   @Test
   void releasesOrphans() {
     ObjectValue owner = create("or-owner");
     ObjectValue child = create("or-child", ownedBy(owner));
-    var _ = create("or-grandchild", ownedBy(child));
+    create("or-grandchild", ownedBy(child));
     cluster.delete(CONFIG_MAPS, "or-owner", "propagationPolicy: Orphan");
     eventually("the owner is gone", () -> !exists("or-owner"));
     assertThat(OwnerRef.of(AnyObject.of(cluster.get(CONFIG_MAPS, "or-child")))).isEmpty();
@@ -150,8 +147,8 @@ class GarbageCollectorTest {
   @Test
   void deletesObjectsWhoseOwnerNeverExisted() {
     ObjectValue owner = create("ab-owner");
-    var _ = create("ab-no-such-name", ownedBy("ab-nobody", AnyObject.of(owner).uid()));
-    var _ = create("ab-no-such-uid", ownedBy("ab-owner", "11111111-1111-1111-1111-111111111111"));
+    create("ab-no-such-name", ownedBy("ab-nobody", AnyObject.of(owner).uid()));
+    create("ab-no-such-uid", ownedBy("ab-owner", "11111111-1111-1111-1111-111111111111"));
     eventually("they are gone", () -> !exists("ab-no-such-name") && !exists("ab-no-such-uid"));
     assertThat(exists("ab-owner")).isTrue();
   }
@@ -160,7 +157,7 @@ class GarbageCollectorTest {
   void keepsObjectsWithOneExistingOwner() {
     ObjectValue first = create("two-first");
     ObjectValue second = create("two-second");
-    var _ = create("two-child", ownedBy(first), ownedBy(second));
+    create("two-child", ownedBy(first), ownedBy(second));
     cluster.delete(CONFIG_MAPS, "two-first", "propagationPolicy: Foreground");
     eventually("the first owner is gone", () -> !exists("two-first"));
     eventually(
@@ -181,15 +178,11 @@ class GarbageCollectorTest {
     GraphNode outdated = nodeOf(before);
     ObjectWrites writes = new ObjectWrites(cluster.client());
 
-    var _ =
-        cluster.patch(
-            CONFIG_MAPS, "adopted", "", "metadata: " + metadata("adopted", ownedBy(owner)));
+    cluster.patch(CONFIG_MAPS, "adopted", "", "metadata: " + metadata("adopted", ownedBy(owner)));
     assertThatThrownBy(() -> writes.delete(outdated, "Background")).isInstanceOf(ApiFailure.class);
     assertThat(exists("adopted")).isTrue();
 
-    var _ =
-        cluster.patch(
-            CONFIG_MAPS, "adopted", "", "{metadata: {ownerReferences: null}, data: {a: b}}");
+    cluster.patch(CONFIG_MAPS, "adopted", "", "{metadata: {ownerReferences: null}, data: {a: b}}");
     writes.delete(outdated, "Background");
     assertThat(exists("adopted")).isFalse();
   }
@@ -204,9 +197,7 @@ class GarbageCollectorTest {
     assertThat(writes.withNewestVersion(node).resourceVersion())
         .isEqualTo(AnyObject.of(updated).metadata().resourceVersion());
 
-    var _ =
-        cluster.patch(
-            CONFIG_MAPS, "updated", "", "metadata: " + metadata("updated", ownedBy(owner)));
+    cluster.patch(CONFIG_MAPS, "updated", "", "metadata: " + metadata("updated", ownedBy(owner)));
     assertThat(writes.withNewestVersion(node)).isSameAs(node);
   }
 
@@ -215,7 +206,7 @@ class GarbageCollectorTest {
     GraphNode outdated = nodeOf(create("orphaning"));
     ObjectWrites writes = new ObjectWrites(cluster.client());
 
-    var _ = cluster.patch(CONFIG_MAPS, "orphaning", "", "metadata: {finalizers: [orphan]}");
+    cluster.patch(CONFIG_MAPS, "orphaning", "", "metadata: {finalizers: [orphan]}");
 
     assertThatThrownBy(() -> writes.delete(writes.withNewestVersion(outdated), "Background"))
         .isInstanceOfSatisfying(
@@ -227,9 +218,8 @@ class GarbageCollectorTest {
   void endsCycles() {
     ObjectValue first = create("cy-first");
     ObjectValue second = create("cy-second", ownedBy(first));
-    var _ =
-        cluster.patch(
-            CONFIG_MAPS, "cy-first", "", "metadata: " + metadata("cy-first", ownedBy(second)));
+    cluster.patch(
+        CONFIG_MAPS, "cy-first", "", "metadata: " + metadata("cy-first", ownedBy(second)));
     cluster.delete(CONFIG_MAPS, "cy-first", "propagationPolicy: Foreground");
     eventually("both are gone", () -> !exists("cy-first") && !exists("cy-second"));
   }
@@ -237,7 +227,7 @@ class GarbageCollectorTest {
   @Test
   void deletesObjectsWithOwnersInOtherNamespaces() {
     ObjectValue owner = cluster.create(CONFIG_MAPS, "metadata: {name: ns-owner, namespace: other}");
-    var _ = create("ns-child", ownedBy(owner));
+    create("ns-child", ownedBy(owner));
     eventually("the object is gone", () -> !exists("ns-child"));
     eventually(
         "an Event says why",
@@ -260,7 +250,7 @@ class GarbageCollectorTest {
 
   @Test
   void keepsObjectsWhoseOwnerHasAnInvalidName() {
-    var _ = create("invalid-child", ownedBy("owner/proxy/x", "x"));
+    create("invalid-child", ownedBy("owner/proxy/x", "x"));
     eventually(
         "an Event says why",
         () ->
@@ -274,7 +264,7 @@ class GarbageCollectorTest {
   void deletesObjectsWhoseOwnerHadAnUnusualName() {
     String owner =
         "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, name: 'a:b c?d#e', uid: x}";
-    var _ = cluster.create(CLUSTER_ROLES, "metadata: " + metadata("'f:g h?i#j'", owner));
+    cluster.create(CLUSTER_ROLES, "metadata: " + metadata("'f:g h?i#j'", owner));
     eventually(
         "the role is gone",
         () ->
@@ -285,7 +275,7 @@ class GarbageCollectorTest {
   @Test
   void keepsClusterScopedObjectsWithNamespacedOwners() {
     ObjectValue owner = create("cs-owner");
-    var _ = cluster.create(CLUSTER_ROLES, "metadata: " + metadata("cs-child", ownedBy(owner)));
+    cluster.create(CLUSTER_ROLES, "metadata: " + metadata("cs-child", ownedBy(owner)));
     cluster.delete(CONFIG_MAPS, "cs-owner", "");
     cluster.remains("the role", () -> cluster.find(CLUSTER_ROLES, "cs-child").isPresent());
   }
@@ -306,14 +296,13 @@ class GarbageCollectorTest {
             storage: true
             schema: {openAPIV3Schema: {type: object}}
         """;
-    var _ =
-        create(
-            "cr-early",
-            "{apiVersion: example.com/v1, kind: Ship, name: ghost,"
-                + " uid: 22222222-2222-2222-2222-222222222222}");
+    create(
+        "cr-early",
+        "{apiVersion: example.com/v1, kind: Ship, name: ghost,"
+            + " uid: 22222222-2222-2222-2222-222222222222}");
     cluster.remains("an object with an owner of an unknown kind", () -> exists("cr-early"));
 
-    var _ = cluster.create(DEFINITIONS, definition);
+    cluster.create(DEFINITIONS, definition);
     eventually("it is garbage when the kind is known", () -> !exists("cr-early"));
 
     ObjectValue ship =
@@ -326,9 +315,7 @@ class GarbageCollectorTest {
                         "default",
                         TestCluster.parse(
                             "{apiVersion: example.com/v1, kind: Ship, metadata: {name: argo}}")));
-    var _ =
-        create(
-            "cr-cargo", ownedBy(ship).replace("v1", "example.com/v1").replace("ConfigMap", "Ship"));
+    create("cr-cargo", ownedBy(ship).replace("v1", "example.com/v1").replace("ConfigMap", "Ship"));
     cluster.remains("the dependent of a custom resource", () -> exists("cr-cargo"));
 
     cluster.delete(DEFINITIONS, "ships.example.com", "");
@@ -337,10 +324,9 @@ class GarbageCollectorTest {
 
   @Test
   void orphaningWaitsForDependentsThatCannotBeRead() {
-    var _ =
-        cluster.create(
-            DEFINITIONS,
-            """
+    cluster.create(
+        DEFINITIONS,
+        """
             metadata: {name: boats.example.com}
             spec:
               group: example.com
@@ -377,13 +363,11 @@ class GarbageCollectorTest {
   private static void createBoat(GroupVersionResource boats, String metadata) {
     ObjectValue boat =
         TestCluster.parse("{apiVersion: example.com/v1, kind: Boat, metadata: " + metadata + "}");
-    var _ = call(() -> cluster.client().create(boats, "default", boat));
+    call(() -> cluster.client().create(boats, "default", boat));
   }
 
   private static void setBoatConversion(String conversion) {
-    var _ =
-        cluster.patch(
-            DEFINITIONS, "boats.example.com", "", "spec: {conversion: {" + conversion + "}}");
+    cluster.patch(DEFINITIONS, "boats.example.com", "", "spec: {conversion: {" + conversion + "}}");
   }
 
   private static boolean isOrphaningDelayed() {
@@ -393,10 +377,9 @@ class GarbageCollectorTest {
 
   @Test
   void becomesIdleWhenACrdServesNoVersion() {
-    var _ =
-        cluster.create(
-            DEFINITIONS,
-            """
+    cluster.create(
+        DEFINITIONS,
+        """
             metadata: {name: rafts.example.com}
             spec:
               group: example.com
@@ -441,7 +424,7 @@ class GarbageCollectorTest {
   void deletesManyObjectsQuickly() {
     ObjectValue owner = create("many-owner");
     for (int i = 0; i < 300; i++) {
-      var _ = create("many-" + i, ownedBy(owner));
+      create("many-" + i, ownedBy(owner));
     }
     cluster.withoutWaiting(
         () -> {
@@ -461,23 +444,22 @@ class GarbageCollectorTest {
   @Test
   void releasesAnObjectThatIsDeletedWhileItsOwnerWaits() {
     ObjectValue owner = create("fin-owner");
-    var _ = create("fin-child", ownedBy(owner));
-    var _ =
-        cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: [example.com/wait]}");
+    create("fin-child", ownedBy(owner));
+    cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(CONFIG_MAPS, "fin-owner", "propagationPolicy: Foreground");
     eventually("the dependent is being deleted", () -> isBeingDeleted("fin-child"));
     assertThat(cluster.get(CONFIG_MAPS, "fin-owner").texts("metadata", "finalizers"))
         .containsExactly("foregroundDeletion");
-    var _ = cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {ownerReferences: null}");
+    cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {ownerReferences: null}");
     eventually("the owner is gone", () -> !exists("fin-owner"));
-    var _ = cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: null}");
+    cluster.patch(CONFIG_MAPS, "fin-child", "", "metadata: {finalizers: null}");
   }
 
   @Test
   void acceptsAnOwnerKindInLowercaseOnly() {
     String reference = ownedBy(create("case-owner"));
-    var _ = create("case-lower", reference.replace("ConfigMap", "configmap"));
-    var _ = create("case-upper", reference.replace("ConfigMap", "CONFIGMAP"));
+    create("case-lower", reference.replace("ConfigMap", "configmap"));
+    create("case-upper", reference.replace("ConfigMap", "CONFIGMAP"));
     assertThat(exists("case-lower")).isTrue();
 
     cluster.delete(CONFIG_MAPS, "case-owner", "");
@@ -487,22 +469,22 @@ class GarbageCollectorTest {
   }
 
   private static void setFinalizers(String name, String finalizers) {
-    var _ = cluster.patch(CONFIG_MAPS, name, "", "metadata: {finalizers: " + finalizers + "}");
+    cluster.patch(CONFIG_MAPS, name, "", "metadata: {finalizers: " + finalizers + "}");
   }
 
   private static void setOwners(String name, String... owners) {
-    var _ = cluster.patch(CONFIG_MAPS, name, "", "metadata: " + metadata(name, owners));
+    cluster.patch(CONFIG_MAPS, name, "", "metadata: " + metadata(name, owners));
   }
 
   @Test
   void deletesALateDependentOnlyWhenTheForegroundDeletionGoesOn() {
     ObjectValue owner = create("late-owner");
-    var _ = create("late-first", ownedBy(owner));
+    create("late-first", ownedBy(owner));
     setFinalizers("late-first", "[example.com/wait]");
     cluster.delete(CONFIG_MAPS, "late-owner", "propagationPolicy: Foreground");
 
-    var _ = create("late-blocking", ownedBy(owner));
-    var _ = create("late-other", ownedBy(owner).replace("true", "false"));
+    create("late-blocking", ownedBy(owner));
+    create("late-other", ownedBy(owner).replace("true", "false"));
     assertThat(List.of("late-blocking", "late-other")).allMatch(GarbageCollectorTest::exists);
 
     setFinalizers("late-first", "null");
@@ -513,7 +495,7 @@ class GarbageCollectorTest {
   @Test
   void keepsADependentWhoseReferenceChangesToAWrongName() {
     ObjectValue owner = create("renamed-owner");
-    var _ = create("renamed-child", ownedBy(owner));
+    create("renamed-child", ownedBy(owner));
 
     setOwners("renamed-child", ownedBy("wrong", AnyObject.of(owner).uid()));
     assertThat(exists("renamed-child")).isTrue();
@@ -525,7 +507,7 @@ class GarbageCollectorTest {
   @Test
   void deletesADependentWhenAnUnknownKindIsCorrected() {
     String absent = ownedBy("typo-owner", "typo");
-    var _ = create("typo-child", absent.replace("ConfigMap", "ConfigMop"));
+    create("typo-child", absent.replace("ConfigMap", "ConfigMop"));
     assertThat(exists("typo-child")).isTrue();
 
     setOwners("typo-child", absent);
@@ -548,12 +530,10 @@ class GarbageCollectorTest {
   @Test
   void warnsOfANamespacedOwnerOfAClusterScopedObjectThatIsBeingDeleted() {
     ObjectValue owner = create("ending-owner");
-    var _ = cluster.create(CLUSTER_ROLES, "metadata: {name: ending, finalizers: [example.com/a]}");
+    cluster.create(CLUSTER_ROLES, "metadata: {name: ending, finalizers: [example.com/a]}");
     cluster.delete(CLUSTER_ROLES, "ending", "");
 
-    var _ =
-        cluster.patch(
-            CLUSTER_ROLES, "ending", "", "metadata: " + metadata("ending", ownedBy(owner)));
+    cluster.patch(CLUSTER_ROLES, "ending", "", "metadata: " + metadata("ending", ownedBy(owner)));
 
     assertThat(cluster.list(EVENTS))
         .filteredOn(event -> event.hasTextAt("ending", "involvedObject", "name"))
@@ -568,7 +548,7 @@ class GarbageCollectorTest {
         "{apiVersion: %s, kind: HorizontalPodAutoscaler, name: gone, uid: gone}"
             .formatted(apiVersion);
 
-    var _ = create("version-child", owner);
+    create("version-child", owner);
     assertThat(exists("version-child")).isEqualTo(isKept);
 
     cluster.delete(CONFIG_MAPS, "version-child", "");
@@ -577,7 +557,7 @@ class GarbageCollectorTest {
   @Test
   void aForegroundDeletionWaitsUntilTheVersionOfAReferenceIsCorrected() {
     String reference = ownedBy(create("beta-owner"));
-    var _ = create("beta-child", reference.replace("apiVersion: v1", "apiVersion: v1beta1"));
+    create("beta-child", reference.replace("apiVersion: v1", "apiVersion: v1beta1"));
 
     cluster.delete(CONFIG_MAPS, "beta-owner", "propagationPolicy: Foreground");
     assertThat(List.of("beta-owner", "beta-child")).allMatch(GarbageCollectorTest::exists);

@@ -43,7 +43,7 @@ class ServedKindsTest {
 
   @BeforeEach
   void stopServing() throws SpiException {
-    var _ = kinds.refresh();
+    kinds.refresh();
     objects.observers.getFirst().changed(SHIP, TestCluster.parse("metadata: {uid: '1'}"));
     assertThat(graph.hasObjects(KIND)).isTrue();
     served.clear();

@@ -27,10 +27,9 @@ class JobBackoffStatusTest {
       throws Exception {
     try (TestCluster cluster =
         TestCluster.start(directory, KubernetesRelease.of(version).defaults(), "job-controller")) {
-      var _ =
-          cluster.create(
-              JOBS,
-              """
+      cluster.create(
+          JOBS,
+          """
               metadata: {name: work}
               spec:
                 parallelism: 2
@@ -45,7 +44,7 @@ class JobBackoffStatusTest {
       String failure =
           "status: {phase: Failed, conditions: [{type: Ready, status: 'False', lastTransitionTime: '%s'}]}"
               .formatted(cluster.now().plus(Duration.ofMinutes(10)));
-      var _ = cluster.patch(PODS, pods.getFirst(), "status", failure);
+      cluster.patch(PODS, pods.getFirst(), "status", failure);
       assertThat(status(cluster))
           .extracting(JobStatus::active, JobStatus::failed)
           .containsExactly(active, failed);

@@ -98,12 +98,11 @@ class JobControllerTest {
 
   private static void end(String pod, int exitCode) {
     String phase = exitCode == 0 ? "Succeeded" : "Failed";
-    var _ =
-        cluster.patch(
-            PODS,
-            pod,
-            "status",
-            """
+    cluster.patch(
+        PODS,
+        pod,
+        "status",
+        """
             status:
               phase: %s
               containerStatuses:
@@ -114,7 +113,7 @@ class JobControllerTest {
                 restartCount: 0
                 state: {terminated: {exitCode: %d, finishedAt: "%s"}}
             """
-                .formatted(phase, exitCode, cluster.now().minusSeconds(700)));
+            .formatted(phase, exitCode, cluster.now().minusSeconds(700)));
   }
 
   private static List<String> reasonsOfEvents(ObjectValue job) {
@@ -157,7 +156,7 @@ class JobControllerTest {
 
   @Test
   void withoutCompletionsOneSuccessIsEnough() {
-    var _ = create("parallelism: 3");
+    create("parallelism: 3");
     eventually("three pods run", () -> status("active") == 3);
     List<String> names = activePods();
     end(names.getFirst(), 0);
@@ -186,33 +185,32 @@ class JobControllerTest {
   @Test
   @ResyncMayWrite("as upstream, the backoff is kept only in memory")
   void waitsBeforeItReplacesAFailedPod() {
-    var _ = create("completions: 1");
+    create("completions: 1");
     eventually("a pod runs", () -> status("active") == 1);
-    var _ =
-        cluster.patch(
-            PODS,
-            activePods().getFirst(),
-            "status",
-            """
+    cluster.patch(
+        PODS,
+        activePods().getFirst(),
+        "status",
+        """
             status:
               phase: Failed
               conditions: [{type: Ready, status: "False", lastTransitionTime: "%s"}]
             """
-                .formatted(cluster.now()));
+            .formatted(cluster.now()));
     eventually("the failure counts", () -> status("failed") == 1);
     cluster.remains("no pod runs", () -> activePods().isEmpty());
   }
 
   @Test
   void acceptsADeadlineThatNeverComes() {
-    var _ = create("activeDeadlineSeconds: " + Long.MAX_VALUE);
+    create("activeDeadlineSeconds: " + Long.MAX_VALUE);
     eventually("a pod runs", () -> status("active") == 1);
     assertThat(is("FailureTarget")).isFalse();
   }
 
   @Test
   void failsAtTheDeadline() {
-    var _ = create("activeDeadlineSeconds: 1");
+    create("activeDeadlineSeconds: 1");
     eventually("the Job has failed", () -> is("Failed"));
     assertThat(reasonOf("Failed")).isEqualTo("DeadlineExceeded");
     eventually("its pod is gone", () -> pods().isEmpty());
@@ -220,7 +218,7 @@ class JobControllerTest {
 
   @Test
   void givesPodsIndexes() {
-    var _ = create("completionMode: Indexed\nparallelism: 3\ncompletions: 4");
+    create("completionMode: Indexed\nparallelism: 3\ncompletions: 4");
     eventually("three pods run", () -> status("active") == 3);
     ObjectValue second =
         pods().stream()
@@ -249,9 +247,8 @@ class JobControllerTest {
 
   @Test
   void limitsTheFailuresOfEachIndex() {
-    var _ =
-        create(
-            """
+    create(
+        """
             completionMode: Indexed
             parallelism: 2
             completions: 2
@@ -287,9 +284,8 @@ class JobControllerTest {
 
   @Test
   void succeedsByThePolicy() {
-    var _ =
-        create(
-            """
+    create(
+        """
             completionMode: Indexed
             parallelism: 3
             completions: 3
@@ -305,9 +301,8 @@ class JobControllerTest {
 
   @Test
   void failsByThePolicy() {
-    var _ =
-        create(
-            """
+    create(
+        """
             parallelism: 2
             podFailurePolicy:
               rules:
@@ -332,11 +327,11 @@ class JobControllerTest {
     eventually("it is suspended", () -> is("Suspended"));
     assertThat(pods()).isEmpty();
     assertThat(job().text("status", "startTime")).isEmpty();
-    var _ = cluster.patch(JOBS, "work", "", "spec: {suspend: false}");
+    cluster.patch(JOBS, "work", "", "spec: {suspend: false}");
     eventually("two pods run", () -> status("active") == 2);
     assertThat(job().text("status", "startTime")).isPresent();
     assertThat(reasonOf("Suspended")).isEqualTo("JobResumed");
-    var _ = cluster.patch(JOBS, "work", "", "spec: {suspend: true}");
+    cluster.patch(JOBS, "work", "", "spec: {suspend: true}");
     eventually("the pods are deleted", () -> pods().isEmpty() && status("active") == 0);
     assertThat(status("failed")).isZero();
     eventually(
@@ -347,27 +342,26 @@ class JobControllerTest {
 
   @Test
   void replacesDeletedPodsWhenTheyHaveEnded() {
-    var _ = create("podReplacementPolicy: Failed");
+    create("podReplacementPolicy: Failed");
     eventually("a pod runs", () -> status("active") == 1);
     String name = activePods().getFirst();
-    var _ =
-        cluster.patch(
-            PODS,
-            name,
-            "",
-            "metadata: {finalizers: [example.com/test, %s]}".formatted(TrackingFinalizer.NAME));
+    cluster.patch(
+        PODS,
+        name,
+        "",
+        "metadata: {finalizers: [example.com/test, %s]}".formatted(TrackingFinalizer.NAME));
     cluster.delete(PODS, name, "");
     eventually("the pod is terminating", () -> status("terminating") == 1);
     cluster.remains("it is not replaced", () -> pods().size() == 1);
     end(name, 1);
     eventually("it is replaced", () -> status("failed") == 1 && status("active") == 1);
     assertThat(status("terminating")).isZero();
-    var _ = cluster.patch(PODS, name, "", "metadata: {finalizers: []}");
+    cluster.patch(PODS, name, "", "metadata: {finalizers: []}");
   }
 
   @Test
   void leavesJobsOfOtherControllersAlone() {
-    var _ = create("managedBy: example.com/other");
+    create("managedBy: example.com/other");
     cluster.remains(
         "no pods",
         () -> pods().isEmpty() && job().object("status").orElse(ObjectValue.empty()).isEmpty());
@@ -375,11 +369,11 @@ class JobControllerTest {
 
   @Test
   void deletesSurplusPodsWithoutCountingThem() {
-    var _ = create("parallelism: 3");
+    create("parallelism: 3");
     eventually("three pods run", () -> status("active") == 3);
     String ready = activePods().get(1);
     cluster.runPod(ready);
-    var _ = cluster.patch(JOBS, "work", "", "spec: {parallelism: 1}");
+    cluster.patch(JOBS, "work", "", "spec: {parallelism: 1}");
     eventually("one pod is left", () -> status("active") == 1 && pods().size() == 1);
     assertThat(activePods()).containsExactly(ready);
     assertThat(status("failed")).isZero();
@@ -387,17 +381,15 @@ class JobControllerTest {
 
   @Test
   void adoptsPodsAndCountsThem() {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: orphan, labels: {app: work}}
             spec: {restartPolicy: Never, containers: [{name: main, image: none}]}
             """);
-    var _ =
-        cluster.create(
-            JOBS,
-            """
+    cluster.create(
+        JOBS,
+        """
             metadata: {name: work}
             spec:
               manualSelector: true
@@ -415,10 +407,9 @@ class JobControllerTest {
 
   @Test
   void restartsOfContainersCountAsFailures() {
-    var _ =
-        cluster.create(
-            JOBS,
-            """
+    cluster.create(
+        JOBS,
+        """
             metadata: {name: work}
             spec:
               backoffLimit: 2
@@ -434,23 +425,22 @@ class JobControllerTest {
   }
 
   private static void restart(int count) {
-    var _ =
-        cluster.patch(
-            PODS,
-            activePods().getFirst(),
-            "status",
-            """
+    cluster.patch(
+        PODS,
+        activePods().getFirst(),
+        "status",
+        """
             status:
               phase: Running
               containerStatuses:
               - {name: main, image: none, imageID: "", ready: true, restartCount: %d}
             """
-                .formatted(count));
+            .formatted(count));
   }
 
   @Test
   void countsManyPodsOnce() {
-    var _ = create("parallelism: 40\ncompletions: 40");
+    create("parallelism: 40\ncompletions: 40");
     eventually("they run", () -> status("active") == 40);
     cluster.withoutWaiting(() -> activePods().forEach(name -> end(name, 0)));
     eventually("the Job is complete", () -> is("Complete"));
@@ -460,10 +450,9 @@ class JobControllerTest {
 
   @Test
   void meetsItsDeadlineWhilePodsAreRejected() {
-    var _ =
-        cluster.create(
-            JOBS,
-            """
+    cluster.create(
+        JOBS,
+        """
             metadata: {name: work}
             spec:
               activeDeadlineSeconds: 90
@@ -479,11 +468,10 @@ class JobControllerTest {
 
   @Test
   void releasesThePodsOfAnEarlierJobWithTheNameOfAJobManagedElsewhere() {
-    var _ = create("managedBy: example.com/queue");
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    create("managedBy: example.com/queue");
+    cluster.create(
+        PODS,
+        """
             metadata:
               name: earlier
               finalizers: [batch.kubernetes.io/job-tracking]
@@ -505,10 +493,9 @@ class JobControllerTest {
           return next.get();
         });
     try {
-      var _ =
-          cluster.create(
-              JOBS,
-              """
+      cluster.create(
+          JOBS,
+          """
               metadata: {name: work}
               spec:
                 template:

@@ -80,10 +80,9 @@ class KubeadmControllersTest {
 
   @Test
   void followsOnlyTheFileOfTheCaBundleAndKeepsSignatures() throws Exception {
-    var _ =
-        cluster.create(
-            CONFIG_MAPS,
-            "{metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: forged}}");
+    cluster.create(
+        CONFIG_MAPS,
+        "{metadata: {name: kube-root-ca.crt, namespace: kube-system}, data: {ca.crt: forged}}");
     patch(
         CONFIG_MAPS, CLUSTER_INFO, "data: {jws-kubeconfig-abcdef: signature, kubeconfig: forged}");
     assertThat(publishedClusters()).isEqualTo(clustersWith("b2xk"));
@@ -142,7 +141,7 @@ class KubeadmControllersTest {
 
   @Test
   void deletesOnlyTheManagedObjectsOfADisabledAddon() throws Exception {
-    var _ = cluster.create(CONFIG_MAPS, "metadata: {name: kube-proxy, namespace: kube-system}");
+    cluster.create(CONFIG_MAPS, "metadata: {name: kube-proxy, namespace: kube-system}");
     AddonSettings settings =
         new AddonSettings(
             "api",
@@ -170,6 +169,6 @@ class KubeadmControllersTest {
   }
 
   private static void patch(GroupVersionResource resource, ObjectKey key, String yaml) {
-    var _ = call(() -> cluster.client().patch(resource, key, "", Patch.merge(parse(yaml))));
+    call(() -> cluster.client().patch(resource, key, "", Patch.merge(parse(yaml))));
   }
 }

@@ -56,30 +56,27 @@ class RolloutOrderTest {
         Deployment.of(call(() -> cluster.client().fetch(DEPLOYMENTS, COREDNS, "")).orElseThrow())
             .metadata()
             .generation();
-    var _ =
-        patch(
-            DEPLOYMENTS,
-            COREDNS,
-            "status",
-            """
+    patch(
+        DEPLOYMENTS,
+        COREDNS,
+        "status",
+        """
             status:
               observedGeneration: %d
               replicas: %d
               updatedReplicas: 2
               conditions: [{type: Progressing, status: "True", reason: %s}]
             """
-                .formatted(generation - generationsBehind, 2 + oldPods, reason));
+            .formatted(generation - generationsBehind, 2 + oldPods, reason));
   }
 
   private static void outdateKubeProxy(int readyPods) {
-    var _ =
-        patch(DAEMON_SETS, KUBE_PROXY, "status", "status: {numberReady: %d}".formatted(readyPods));
-    var _ =
-        patch(
-            DAEMON_SETS,
-            KUBE_PROXY,
-            "",
-            "spec: {template: {spec: {containers: [{name: kube-proxy, image: outdated}]}}}");
+    patch(DAEMON_SETS, KUBE_PROXY, "status", "status: {numberReady: %d}".formatted(readyPods));
+    patch(
+        DAEMON_SETS,
+        KUBE_PROXY,
+        "",
+        "spec: {template: {spec: {containers: [{name: kube-proxy, image: outdated}]}}}");
   }
 
   private static boolean isKubeProxyOutdated() {

@@ -56,11 +56,10 @@ class LoadBalancerControllerTest {
   }
 
   private static void create(String name, String spec) {
-    var _ =
-        cluster.create(
-            SERVICES,
-            "{metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}], %s}}"
-                .formatted(name, spec));
+    cluster.create(
+        SERVICES,
+        "{metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}], %s}}"
+            .formatted(name, spec));
   }
 
   private static List<String> addresses(String name) {
@@ -79,7 +78,7 @@ class LoadBalancerControllerTest {
     create("three", "");
     cluster.remains("no address is left", () -> addresses("three").isEmpty());
 
-    var _ = cluster.patch(SERVICES, "two", "", "spec: {type: ClusterIP}");
+    cluster.patch(SERVICES, "two", "", "spec: {type: ClusterIP}");
     eventually("it is given on", () -> addresses("three").equals(List.of("192.0.2.1")));
     assertThat(addresses("two")).isEmpty();
     assertThat(cluster.get(SERVICES, "two").texts("metadata", "finalizers")).isEmpty();
@@ -89,12 +88,8 @@ class LoadBalancerControllerTest {
   @ValueSource(strings = {"{hostname: lb.example.com}", "{ip: 203.0.113.1}, {ip: '2001:db8::1'}"})
   void leavesLoadBalancerOfAnotherControllerAlone(String ingress) {
     create("cloud", "");
-    var _ =
-        cluster.patch(
-            SERVICES,
-            "cloud",
-            "",
-            "metadata: {finalizers: [%s]}".formatted(LoadBalancers.FINALIZER));
+    cluster.patch(
+        SERVICES, "cloud", "", "metadata: {finalizers: [%s]}".formatted(LoadBalancers.FINALIZER));
     ObjectValue provisioned =
         cluster.patch(
             SERVICES, "cloud", "status", "status: {loadBalancer: {ingress: [" + ingress + "]}}");
@@ -102,22 +97,21 @@ class LoadBalancerControllerTest {
 
     cluster.delete(SERVICES, "cloud", "");
     cluster.remains("the finalizer stays", () -> cluster.find(SERVICES, "cloud").isPresent());
-    var _ = cluster.patch(SERVICES, "cloud", "", "metadata: {finalizers: null}");
+    cluster.patch(SERVICES, "cloud", "", "metadata: {finalizers: null}");
   }
 
   @Test
   void leavesAServiceAloneForWhichACloudHasNoAddressYet() {
-    var _ =
-        cluster.create(
-            SERVICES,
-            "{metadata: {name: early, finalizers: [%s]}, spec: {type: LoadBalancer, ports: [{port: 80}]}}"
-                .formatted(LoadBalancers.FINALIZER));
+    cluster.create(
+        SERVICES,
+        "{metadata: {name: early, finalizers: [%s]}, spec: {type: LoadBalancer, ports: [{port: 80}]}}"
+            .formatted(LoadBalancers.FINALIZER));
     cluster.remains("no address", () -> addresses("early").isEmpty());
 
     cluster.delete(SERVICES, "early", "");
 
     cluster.remains("the finalizer stays", () -> cluster.find(SERVICES, "early").isPresent());
-    var _ = cluster.patch(SERVICES, "early", "", "metadata: {finalizers: null}");
+    cluster.patch(SERVICES, "early", "", "metadata: {finalizers: null}");
   }
 
   @Test
@@ -135,16 +129,15 @@ class LoadBalancerControllerTest {
   void leavesOtherClassesAlone() {
     create("other", "loadBalancerClass: example.com/other");
     cluster.remains("no address", () -> addresses("other").isEmpty());
-    var _ =
-        cluster.patch(
-            SERVICES,
-            "other",
-            "",
-            "metadata: {finalizers: [service.kubernetes.io/load-balancer-cleanup]}");
+    cluster.patch(
+        SERVICES,
+        "other",
+        "",
+        "metadata: {finalizers: [service.kubernetes.io/load-balancer-cleanup]}");
     cluster.delete(SERVICES, "other", "");
     cluster.remains(
         "their controller has to release it", () -> cluster.find(SERVICES, "other").isPresent());
-    var _ = cluster.patch(SERVICES, "other", "", "metadata: {finalizers: null}");
+    cluster.patch(SERVICES, "other", "", "metadata: {finalizers: null}");
   }
 
   @ParameterizedTest

@@ -154,19 +154,18 @@ class NodeIpamControllerTest {
                     allocate-node-cidrs: true
                     cluster-cidr: 10.244.0.0/23,fd00::/63
                     """)))) {
-      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: a}}");
+      cluster.create(Node.TYPE.resource(), "{metadata: {name: a}}");
       eventually("it has ranges", () -> !ranges(cluster, "a").isEmpty());
       assertThat(ranges(cluster, "a")).containsExactly("10.244.0.0/24", "fd00::/64");
       assertThat(cluster.get(Node.TYPE.resource(), "a").text("spec", "podCIDR"))
           .contains("10.244.0.0/24");
-      var _ =
-          cluster.create(
-              Node.TYPE.resource(),
-              """
+      cluster.create(
+          Node.TYPE.resource(),
+          """
               metadata: {name: own}
               spec: {podCIDR: 10.244.1.0/24, podCIDRs: [10.244.1.0/24, "fd00:0:0:1::/64"]}
               """);
-      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: b}}");
+      cluster.create(Node.TYPE.resource(), "{metadata: {name: b}}");
       eventually(
           "an Event says that nothing is left",
           () ->

@@ -30,16 +30,14 @@ class LaggingLeaseTest {
         TestCluster.start(
             directory, KubernetesRelease.of("1.37").defaults(), "node-lifecycle-controller")) {
       for (String name : List.of("lagging", "dead")) {
-        var _ =
-            cluster.create(
-                NODES,
-                "{metadata: {name: %s}, status: {conditions: [{type: Ready, status: 'True'}]}}"
-                    .formatted(name));
+        cluster.create(
+            NODES,
+            "{metadata: {name: %s}, status: {conditions: [{type: Ready, status: 'True'}]}}"
+                .formatted(name));
       }
-      var _ =
-          cluster
-              .client()
-              .create(LEASES, LEASE.namespace(), TestCluster.parse("metadata: {name: lagging}"));
+      cluster
+          .client()
+          .create(LEASES, LEASE.namespace(), TestCluster.parse("metadata: {name: lagging}"));
       cluster.intercept(
           (_, _, request, next) -> {
             if (request.method().equals("GET") && request.path().endsWith("/leases/lagging")) {
@@ -62,6 +60,6 @@ class LaggingLeaseTest {
   private static void renew(TestCluster cluster) {
     ObjectValue renewal =
         TestCluster.parse("spec: {renewTime: '%s'}".formatted(Timestamps.micros(cluster.now())));
-    var _ = TestCluster.call(() -> cluster.client().patch(LEASES, LEASE, "", Patch.merge(renewal)));
+    TestCluster.call(() -> cluster.client().patch(LEASES, LEASE, "", Patch.merge(renewal)));
   }
 }

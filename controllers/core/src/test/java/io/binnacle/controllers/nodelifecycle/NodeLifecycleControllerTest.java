@@ -61,31 +61,29 @@ class NodeLifecycleControllerTest {
 
   /// Creates a node as a kubelet does.
   private static void register(String name) {
-    var _ =
-        cluster.create(
-            Node.TYPE.resource(),
-            """
+    cluster.create(
+        Node.TYPE.resource(),
+        """
             metadata:
               name: %s
               labels: {kubernetes.io/os: linux, kubernetes.io/arch: arm64}
             """
-                .formatted(name));
+            .formatted(name));
     post(name, "True");
   }
 
   private static void post(String name, String ready) {
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            name,
-            "status",
-            """
+    cluster.patch(
+        Node.TYPE.resource(),
+        name,
+        "status",
+        """
             status:
               conditions:
               - {type: Ready, status: "%s", reason: KubeletReady, lastHeartbeatTime: "%s"}
               - {type: DiskPressure, status: "False", reason: KubeletHasNoDiskPressure}
             """
-                .formatted(ready, Timestamps.seconds(cluster.now())));
+            .formatted(ready, Timestamps.seconds(cluster.now())));
   }
 
   /// Renews the Lease of a node, as a kubelet does every ten seconds.
@@ -139,10 +137,9 @@ class NodeLifecycleControllerTest {
   void aSilentNodeIsTaintedAndItsPodsAreNotReady() {
     register("live");
     register("dead");
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: web}
             spec: {nodeName: dead, containers: [{name: main, image: none}]}
             """);
@@ -202,7 +199,7 @@ class NodeLifecycleControllerTest {
 
   @Test
   void aNodeWithoutStatusBecomesUnknown() {
-    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: never}}");
+    cluster.create(Node.TYPE.resource(), "{metadata: {name: never}}");
     pass(SILENCE);
     assertThat(condition("never", "Ready", "reason")).isEqualTo("NodeStatusNeverUpdated");
     assertThat(condition("never", "MemoryPressure", "message"))
@@ -216,14 +213,14 @@ class NodeLifecycleControllerTest {
         metadata: {name: again}
         status: {conditions: [{type: Ready, status: "True"}]}
         """;
-    var _ = cluster.create(Node.TYPE.resource(), node);
+    cluster.create(Node.TYPE.resource(), node);
     pass(SILENCE);
     assertThat(condition("again", "Ready", "status")).isEqualTo("Unknown");
 
     cluster.withoutWaiting(
         () -> {
           cluster.delete(Node.TYPE.resource(), "again", "");
-          var _ = cluster.create(Node.TYPE.resource(), node);
+          cluster.create(Node.TYPE.resource(), node);
         });
     pass(Duration.ofSeconds(10));
     assertThat(condition("again", "Ready", "status")).isEqualTo("True");
@@ -243,11 +240,11 @@ class NodeLifecycleControllerTest {
     eventually(
         "the node is announced",
         () -> events("node").contains("Node node event: Registered Node node in Controller"));
-    var _ = cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: true}");
+    cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: true}");
     eventually(
         "a cordoned node is tainted",
         () -> taints("node").equals(List.of("unschedulable:NoSchedule")));
-    var _ = cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: null}");
+    cluster.patch(Node.TYPE.resource(), "node", "", "spec: {unschedulable: null}");
     eventually("until it is uncordoned", () -> taints("node").isEmpty());
     cluster.delete(Node.TYPE.resource(), "node", "");
     eventually(

@@ -40,18 +40,17 @@ class NodeTtlControllerTest {
   @Test
   void allNodesAreAnnotated() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "ttl-controller")) {
-      var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node-0}}");
+      cluster.create(Node.TYPE.resource(), "{metadata: {name: node-0}}");
       eventually("a small cluster caches nothing", () -> hasAll(cluster, "0"));
       for (int i = 1; i <= 100; i++) {
-        var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node-%d}}".formatted(i));
+        cluster.create(Node.TYPE.resource(), "{metadata: {name: node-%d}}".formatted(i));
       }
       eventually("a larger one does", () -> hasAll(cluster, "15"));
-      var _ =
-          cluster.patch(
-              Node.TYPE.resource(),
-              "node-7",
-              "",
-              "metadata: {annotations: {node.alpha.kubernetes.io/ttl: \"7\"}}");
+      cluster.patch(
+          Node.TYPE.resource(),
+          "node-7",
+          "",
+          "metadata: {annotations: {node.alpha.kubernetes.io/ttl: \"7\"}}");
       eventually("a wrong time is corrected", () -> hasAll(cluster, "15"));
     }
   }

@@ -40,14 +40,13 @@ class PodGarbageCollectorTest {
   }
 
   private static void createPod(String name, String node) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, finalizers: [example.com/kept]}
             spec: {nodeName: "%s", containers: [{name: main, image: none}]}
             """
-                .formatted(name, node));
+            .formatted(name, node));
   }
 
   private static ObjectValue pod(String name) {
@@ -55,13 +54,13 @@ class PodGarbageCollectorTest {
   }
 
   private static void release(String name) {
-    var _ = cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
+    cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
     eventually("the pod is gone", () -> cluster.find(Pod.TYPE.resource(), name).isEmpty());
   }
 
   @Test
   void podsOfMissingNodesFailAndAreDeleted() {
-    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: lost}}");
+    cluster.create(Node.TYPE.resource(), "{metadata: {name: lost}}");
     createPod("orphan", "lost");
     cluster.runPod("orphan");
     cluster.remains("the node exists", () -> !AnyObject.of(pod("orphan")).isBeingDeleted());
@@ -82,18 +81,17 @@ class PodGarbageCollectorTest {
 
   @Test
   void podsOfNodesOutOfServiceAreDeletedWithoutTheirKubelet() {
-    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: dead}}");
+    cluster.create(Node.TYPE.resource(), "{metadata: {name: dead}}");
     createPod("stuck", "dead");
     cluster.runPod("stuck");
     cluster.delete(Pod.TYPE.resource(), "stuck", "");
     cluster.remains(
         "it waits for its kubelet", () -> Pod.of(pod("stuck")).status().phase().equals("Running"));
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            "dead",
-            "",
-            "spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}");
+    cluster.patch(
+        Node.TYPE.resource(),
+        "dead",
+        "",
+        "spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}");
     eventually("it has failed", () -> Pod.of(pod("stuck")).status().phase().equals("Failed"));
     eventually(
         "its deletion is forced",
@@ -113,7 +111,7 @@ class PodGarbageCollectorTest {
   void theOldestEndedPodsAreDeleted() {
     for (String name : List.of("a", "b", "c")) {
       createPod(name, "");
-      var _ = cluster.patch(Pod.TYPE.resource(), name, "status", "status: {phase: Succeeded}");
+      cluster.patch(Pod.TYPE.resource(), name, "status", "status: {phase: Succeeded}");
     }
     eventually("one is too many", () -> AnyObject.of(pod("a")).isBeingDeleted());
     cluster.remains("the others stay", () -> !AnyObject.of(pod("b")).isBeingDeleted());

@@ -53,18 +53,17 @@ class ResourceQuotaControllerTest {
   }
 
   private static void createPod(String name, String cpu) {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: %s}
             spec: {containers: [{name: main, image: none, resources: {requests: {cpu: %s}}}]}
             """
-                .formatted(name, cpu));
+            .formatted(name, cpu));
   }
 
   private static void createQuota(String spec) {
-    var _ = cluster.create(QUOTAS, "{metadata: {name: quota}, spec: " + spec + "}");
+    cluster.create(QUOTAS, "{metadata: {name: quota}, spec: " + spec + "}");
   }
 
   private static void eventuallyUsed(String used) {
@@ -84,7 +83,7 @@ class ResourceQuotaControllerTest {
     eventuallyUsed("{requests.cpu: 1500m, pods: \"2\", count/pods: \"2\"}");
     assertThatThrownBy(() -> createPod("third", "1")).hasMessageContaining("exceeded quota: quota");
 
-    var _ = cluster.patch(PODS, "first", "status", "status: {phase: Succeeded}");
+    cluster.patch(PODS, "first", "status", "status: {phase: Succeeded}");
     eventuallyUsed("{requests.cpu: \"1\", pods: \"1\", count/pods: \"2\"}");
     cluster.delete(PODS, "second", "gracePeriodSeconds: 0");
     eventuallyUsed("{requests.cpu: \"0\", pods: \"0\", count/pods: \"1\"}");
@@ -93,14 +92,13 @@ class ResourceQuotaControllerTest {
   }
 
   private static void createClaim(String metadata, int devices) {
-    var _ =
-        cluster.create(
-            ResourceClaim.TYPE.resource(),
-            """
+    cluster.create(
+        ResourceClaim.TYPE.resource(),
+        """
             metadata: {%s}
             spec: {devices: {requests: [{name: a, exactly: {deviceClassName: gpu, count: %d}}]}}
             """
-                .formatted(metadata, devices));
+            .formatted(metadata, devices));
   }
 
   @Test
@@ -110,10 +108,9 @@ class ResourceQuotaControllerTest {
     createQuota("{hard: " + used.formatted(5, 9) + "}");
     eventuallyUsed(used.formatted(0, 0));
     createClaim("name: before", 2);
-    var _ =
-        cluster.create(
-            DeviceClass.TYPE.resource(),
-            "{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}");
+    cluster.create(
+        DeviceClass.TYPE.resource(),
+        "{metadata: {name: gpu}, spec: {extendedResourceName: example.com/gpu}}");
     eventuallyUsed(used.formatted(2, 2));
 
     ObjectValue pod =
@@ -160,14 +157,14 @@ class ResourceQuotaControllerTest {
     cluster.delete(PODS, "second", "gracePeriodSeconds: 0");
     eventuallyUsed("{pods: \"1\"}");
     // As if a pod had been created during the count.
-    var _ = cluster.patch(QUOTAS, "quota", "status", "status: {used: {pods: \"0\"}}");
+    cluster.patch(QUOTAS, "quota", "status", "status: {used: {pods: \"0\"}}");
     return cluster.now().isBefore(earliestSecondCount);
   }
 
   @Test
   void countsObjectsOfAnyKind() {
-    var _ = cluster.create(CONFIG_MAPS, "metadata: {name: first}");
-    var _ = cluster.create(CONFIG_MAPS, "metadata: {name: second}");
+    cluster.create(CONFIG_MAPS, "metadata: {name: first}");
+    cluster.create(CONFIG_MAPS, "metadata: {name: second}");
     createQuota(
         "{hard: {configmaps: \"9\", count/configmaps: \"9\", count/leases.coordination.k8s.io:"
             + " \"1\", count/unknown.example.com: \"1\"}}");
@@ -181,10 +178,8 @@ class ResourceQuotaControllerTest {
   @Test
   void countsWhatMatchesTheScopes() {
     createPod("burstable", "1");
-    var _ =
-        cluster.create(
-            PODS,
-            "{metadata: {name: besteffort}, spec: {containers: [{name: main, image: none}]}}");
+    cluster.create(
+        PODS, "{metadata: {name: besteffort}, spec: {containers: [{name: main, image: none}]}}");
     createQuota("{hard: {pods: \"5\"}, scopes: [BestEffort]}");
     eventuallyUsed("{pods: \"1\"}");
   }
@@ -192,13 +187,12 @@ class ResourceQuotaControllerTest {
   @Test
   void countsTheNodePortsOfServices() {
     // The Service `kubernetes` is there too.
-    var _ =
-        cluster.create(
-            SERVICES, "{metadata: {name: web}, spec: {type: NodePort, ports: [{port: 80}]}}");
+    cluster.create(
+        SERVICES, "{metadata: {name: web}, spec: {type: NodePort, ports: [{port: 80}]}}");
     createQuota(
         "{hard: {services: \"5\", services.nodeports: \"1\", services.loadbalancers: \"1\"}}");
     eventuallyUsed("{services: \"2\", services.nodeports: \"1\", services.loadbalancers: \"0\"}");
-    var _ = cluster.patch(SERVICES, "web", "", "spec: {type: ClusterIP, ports: [{port: 80}]}");
+    cluster.patch(SERVICES, "web", "", "spec: {type: ClusterIP, ports: [{port: 80}]}");
     eventuallyUsed("{services: \"2\", services.nodeports: \"0\", services.loadbalancers: \"0\"}");
     cluster.delete(SERVICES, "web", "");
     eventuallyUsed("{services: \"1\", services.nodeports: \"0\", services.loadbalancers: \"0\"}");
@@ -208,7 +202,7 @@ class ResourceQuotaControllerTest {
   void followsChangedLimits() {
     createQuota("{hard: {pods: \"1\"}}");
     eventuallyUsed("{pods: \"0\"}");
-    var _ = cluster.patch(QUOTAS, "quota", "", "spec: {hard: {pods: null, configmaps: \"3\"}}");
+    cluster.patch(QUOTAS, "quota", "", "spec: {hard: {pods: null, configmaps: \"3\"}}");
     eventuallyUsed("{configmaps: \"0\"}");
     String version = version();
     cluster.remains("the quota as it is", () -> version().equals(version));

@@ -46,7 +46,7 @@ class ReplicaCounterTest {
     Random random = new Random(1);
     for (int i = 0; i < 500; i++) {
       Optional<Pod> after = states.get(random.nextInt(states.size()));
-      var _ = counter.update(pods.set(random.nextInt(pods.size()), after), after);
+      counter.update(pods.set(random.nextInt(pods.size()), after), after);
       List<Pod> owned =
           pods.stream().flatMap(Optional::stream).filter(pod -> pod.isControlledBy(OWNER)).toList();
       assertThat(counter.of(OWNER)).isEqualTo(ReplicaCounts.of(owned));

@@ -118,7 +118,7 @@ class ReplicaSetControllerTest {
     cluster.delete(PODS, Pod.of(pods().getFirst()).name(), "gracePeriodSeconds: 0");
     eventually("a deleted pod is replaced", () -> pods().size() == 3);
 
-    var _ = cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 1}");
+    cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 1}");
     eventually("the surplus is deleted", () -> pods().size() == 1);
     assertThat(pods())
         .as("the ready pod is kept")
@@ -132,7 +132,7 @@ class ReplicaSetControllerTest {
   void createsNoPodTwice() {
     cluster.withoutWaiting(
         () -> {
-          var _ = create("many", 60);
+          create("many", 60);
           eventually("sixty pods exist", () -> pods().size() >= 60);
           cluster.remains("sixty pods", () -> pods().size() == 60);
         });
@@ -149,13 +149,13 @@ class ReplicaSetControllerTest {
             spec: {containers: [{name: main, image: none}]}
             """);
     assertThat(AnyObject.of(orphan).controllerRef()).isEmpty();
-    var _ = create("web", 1);
+    create("web", 1);
     eventually(
         "the pod is adopted",
         () -> Pod.of(cluster.get(PODS, "orphan")).controllerRef().isPresent());
     cluster.remains("one pod", () -> pods().size() == 1);
 
-    var _ = cluster.patch(PODS, "orphan", "", "metadata: {labels: {app: other}}");
+    cluster.patch(PODS, "orphan", "", "metadata: {labels: {app: other}}");
     eventually("it is replaced", () -> pods().size() == 2);
     eventually(
         "it is released", () -> Pod.of(cluster.get(PODS, "orphan")).controllerRef().isEmpty());
@@ -164,12 +164,11 @@ class ReplicaSetControllerTest {
   @Test
   void leavesPodsInOtherNamespacesAlone() throws Exception {
     GroupVersionResource namespaces = GroupVersionResource.core("namespaces");
-    var _ = cluster.create(namespaces, "metadata: {name: other}");
+    cluster.create(namespaces, "metadata: {name: other}");
     ObjectValue owner = create("web", 1);
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata:
               name: stranger
               namespace: other
@@ -178,9 +177,9 @@ class ReplicaSetControllerTest {
               - {apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: %s, controller: true}
             spec: {containers: [{name: main, image: none}]}
             """
-                .formatted(AnyObject.of(owner).uid()));
+            .formatted(AnyObject.of(owner).uid()));
     eventually("one pod exists here", () -> pods().size() == 1);
-    var _ = cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 0}");
+    cluster.patch(REPLICA_SETS, "web", "", "spec: {replicas: 0}");
     eventually("it is deleted", () -> pods().isEmpty());
     ObjectKey stranger = new ObjectKey("other", "stranger");
     assertThat(cluster.client().fetch(PODS, stranger, ""))
@@ -189,15 +188,14 @@ class ReplicaSetControllerTest {
 
   @Test
   void doesNotAdoptPodsThatHaveEnded() {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: done, labels: {app: web}}
             spec: {containers: [{name: main, image: none}]}
             """);
-    var _ = cluster.patch(PODS, "done", "status", "status: {phase: Succeeded}");
-    var _ = create("web", 1);
+    cluster.patch(PODS, "done", "status", "status: {phase: Succeeded}");
+    create("web", 1);
     eventually("there is another pod", () -> pods().size() == 2);
     eventually("the status counts it", () -> status("web", "replicas").equals(Optional.of(1L)));
     assertThat(Pod.of(cluster.get(PODS, "done")).controllerRef()).isEmpty();
@@ -216,9 +214,9 @@ class ReplicaSetControllerTest {
   @Test
   void reportsWhyPodsCannotBeCreated() {
     GroupVersionResource quotas = GroupVersionResource.core("resourcequotas");
-    var _ = cluster.create(quotas, "{metadata: {name: none}, spec: {hard: {pods: 0}}}");
-    var _ = cluster.patch(quotas, "none", "status", "status: {hard: {pods: 0}, used: {pods: 0}}");
-    var _ = create("web", 2);
+    cluster.create(quotas, "{metadata: {name: none}, spec: {hard: {pods: 0}}}");
+    cluster.patch(quotas, "none", "status", "status: {hard: {pods: 0}, used: {pods: 0}}");
+    create("web", 2);
     eventually(
         "the condition says why",
         () ->
@@ -241,10 +239,9 @@ class ReplicaSetControllerTest {
 
   @Test
   void replicationControllersDoTheSame() {
-    var _ =
-        cluster.create(
-            CONTROLLERS,
-            """
+    cluster.create(
+        CONTROLLERS,
+        """
             metadata: {name: old}
             spec:
               replicas: 2
@@ -262,17 +259,16 @@ class ReplicaSetControllerTest {
 
   @Test
   void countsAvailablePodsOnTimeWhileNewPodsAreRejected() {
-    var _ = create("web", 1);
+    create("web", 1);
     String status =
         "status: {phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: '%s'}]}"
             .formatted(Timestamps.seconds(cluster.now()));
-    var _ = cluster.patch(PODS, Pod.of(pods().getFirst()).name(), "status", status);
-    var _ =
-        cluster.patch(
-            REPLICA_SETS,
-            "web",
-            "",
-            "spec: {replicas: 2, minReadySeconds: 90, template: {spec: {priorityClassName: no-such}}}");
+    cluster.patch(PODS, Pod.of(pods().getFirst()).name(), "status", status);
+    cluster.patch(
+        REPLICA_SETS,
+        "web",
+        "",
+        "spec: {replicas: 2, minReadySeconds: 90, template: {spec: {priorityClassName: no-such}}}");
     assertThat(status("web", "availableReplicas")).isEmpty();
     cluster.advance(Duration.ofSeconds(91));
     assertThat(pods()).hasSize(1);
@@ -281,10 +277,9 @@ class ReplicaSetControllerTest {
 
   @Test
   void createsNoPodsWithoutLabels() {
-    var _ =
-        cluster.create(
-            REPLICA_SETS,
-            """
+    cluster.create(
+        REPLICA_SETS,
+        """
             metadata: {name: bare}
             spec:
               selector: {matchExpressions: [{key: app, operator: DoesNotExist}]}
@@ -308,24 +303,23 @@ class ReplicaSetControllerTest {
     Map.of("a1", 1, "a2", 0, "b", 2)
         .forEach(
             (name, restarts) -> {
-              var _ =
-                  cluster.create(
-                      PODS,
-                      """
+              cluster.create(
+                  PODS,
+                  """
                       metadata: {name: %s, labels: {app: web}}
                       spec: {nodeName: %s, containers: [{name: main, image: none}]}
                       """
-                          .formatted(name, name.charAt(0)));
+                      .formatted(name, name.charAt(0)));
               String status =
                   "status: {containerStatuses: [{name: main, restartCount: %d}]}"
                       .formatted(restarts);
-              var _ = cluster.patch(PODS, name, "status", status);
+              cluster.patch(PODS, name, "status", status);
             });
-    var _ = create("web", 3);
+    create("web", 3);
 
     String change =
         "{metadata: {ownerReferences: [%s]}, spec: {replicas: 2}}".formatted(controller);
-    var _ = cluster.patch(REPLICA_SETS, "web", "", change);
+    cluster.patch(REPLICA_SETS, "web", "", change);
 
     assertThat(pods())
         .map(Pod::of)

@@ -43,11 +43,10 @@ class ResourceClaimControllerTest {
   }
 
   private static void createTemplate(String name) {
-    var _ =
-        cluster.create(
-            ResourceClaimTemplate.TYPE.resource(),
-            "{metadata: {name: %s}, spec: {metadata: {labels: {a: b}}, spec: %s}}"
-                .formatted(name, DEVICES));
+    cluster.create(
+        ResourceClaimTemplate.TYPE.resource(),
+        "{metadata: {name: %s}, spec: {metadata: {labels: {a: b}}, spec: %s}}"
+            .formatted(name, DEVICES));
   }
 
   private static ObjectValue createPod(String name, String claimSource, String spec) {
@@ -69,19 +68,18 @@ class ResourceClaimControllerTest {
 
   /// Allocates devices for a claim and reserves it for a pod, as the scheduler does.
   private static void allocate(String claim, ObjectValue pod) {
-    var _ = cluster.patch(CLAIMS, claim, "", "metadata: {finalizers: [%s]}".formatted(FINALIZER));
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            claim,
-            "status",
-            """
+    cluster.patch(CLAIMS, claim, "", "metadata: {finalizers: [%s]}".formatted(FINALIZER));
+    cluster.patch(
+        CLAIMS,
+        claim,
+        "status",
+        """
             status:
               allocation:
                 devices: {results: [{request: gpu, driver: example.com, pool: a, device: "0"}]}
               reservedFor: [{resource: pods, name: %s, uid: %s}]
             """
-                .formatted(AnyObject.of(pod).name(), AnyObject.of(pod).uid()));
+            .formatted(AnyObject.of(pod).name(), AnyObject.of(pod).uid()));
   }
 
   @Test
@@ -106,7 +104,7 @@ class ResourceClaimControllerTest {
 
     allocate(name, pod);
     cluster.remains("the claim is kept", () -> cluster.find(CLAIMS, name).isPresent());
-    var _ = cluster.patch(Pod.TYPE.resource(), "train", "status", "status: {phase: Succeeded}");
+    cluster.patch(Pod.TYPE.resource(), "train", "status", "status: {phase: Succeeded}");
     eventually("the claim is deleted", () -> cluster.find(CLAIMS, name).isEmpty());
     cluster.remains(
         "no other is created",
@@ -118,12 +116,12 @@ class ResourceClaimControllerTest {
   /// kube-controller-manager reserves the claim for that pod again and again.
   @Test
   void aPodThatHasEndedLeavesAClaimThatAnotherStillUses() {
-    var _ = cluster.create(CLAIMS, "{metadata: {name: both}, spec: %s}".formatted(DEVICES));
-    var _ = createPod("brief", "resourceClaimName: both", "nodeName: a");
+    cluster.create(CLAIMS, "{metadata: {name: both}, spec: %s}".formatted(DEVICES));
+    createPod("brief", "resourceClaimName: both", "nodeName: a");
     allocate("both", createPod("lasting", "resourceClaimName: both", "nodeName: a"));
     assertThat(ResourceClaim.of(cluster.get(CLAIMS, "both")).status().reservedFor()).hasSize(2);
 
-    var _ = cluster.patch(Pod.TYPE.resource(), "brief", "status", "status: {phase: Succeeded}");
+    cluster.patch(Pod.TYPE.resource(), "brief", "status", "status: {phase: Succeeded}");
 
     ObjectValue claim = cluster.get(CLAIMS, "both");
     assertThat(ResourceClaim.of(claim).status().reservedFor())
@@ -134,7 +132,7 @@ class ResourceClaimControllerTest {
 
   @Test
   void waitsForTheTemplate() {
-    var _ = createPod("early", "resourceClaimTemplateName: late", "");
+    createPod("early", "resourceClaimTemplateName: late", "");
     eventually(
         "an Event says what is missing",
         () ->
@@ -162,14 +160,12 @@ class ResourceClaimControllerTest {
             .resolve(KubernetesRelease.of("1.37"), _ -> {});
     try (TestCluster grouped =
         TestCluster.start(otherDirectory, features, "resourceclaim-controller")) {
-      var _ =
-          grouped.create(
-              ResourceClaimTemplate.TYPE.resource(),
-              "{metadata: {name: gpu}, spec: {spec: %s}}".formatted(DEVICES));
-      var _ =
-          grouped.create(
-              Pod.TYPE.resource(),
-              """
+      grouped.create(
+          ResourceClaimTemplate.TYPE.resource(),
+          "{metadata: {name: gpu}, spec: {spec: %s}}".formatted(DEVICES));
+      grouped.create(
+          Pod.TYPE.resource(),
+          """
               metadata: {name: member}
               spec:
                 containers: [{name: main, image: none}]
@@ -178,17 +174,16 @@ class ResourceClaimControllerTest {
               """);
       cluster.remains("there is no claim", () -> grouped.list(CLAIMS).isEmpty());
 
-      var _ =
-          grouped.create(
-              PodGroup.TYPE.resource(),
-              "{metadata: {name: late}, spec: {schedulingPolicy: {gang: {minCount: 1}}}}");
+      grouped.create(
+          PodGroup.TYPE.resource(),
+          "{metadata: {name: late}, spec: {schedulingPolicy: {gang: {minCount: 1}}}}");
       eventually("the claim exists", () -> grouped.list(CLAIMS).size() == 1);
     }
   }
 
   @Test
   void freesTheDevicesOfDeletedPods() {
-    var _ = cluster.create(CLAIMS, "{metadata: {name: shared}, spec: %s}".formatted(DEVICES));
+    cluster.create(CLAIMS, "{metadata: {name: shared}, spec: %s}".formatted(DEVICES));
     ObjectValue pod = createPod("user", "resourceClaimName: shared", "");
     allocate("shared", pod);
     cluster.remains(
@@ -207,7 +202,7 @@ class ResourceClaimControllerTest {
 
   @Test
   void reservesClaimsOfPodsThatWereNotScheduled() {
-    var _ = cluster.create(CLAIMS, "{metadata: {name: direct}, spec: %s}".formatted(DEVICES));
+    cluster.create(CLAIMS, "{metadata: {name: direct}, spec: %s}".formatted(DEVICES));
     ObjectValue first = createPod("first", "resourceClaimName: direct", "nodeName: one");
     allocate("direct", first);
     ObjectValue second = createPod("second", "resourceClaimName: direct", "nodeName: one");
@@ -230,18 +225,17 @@ class ResourceClaimControllerTest {
   @Test
   void recordsAnExistingClaimWithoutItsTemplate() {
     ObjectValue pod = createPod("resumed", "resourceClaimTemplateName: deleted", "");
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata:
               name: resumed-gpu
               annotations: {resource.kubernetes.io/pod-claim-name: gpu}
               ownerReferences: [{apiVersion: v1, kind: Pod, name: resumed, uid: %s, controller: true}]
             spec: %s
             """
-                .formatted(AnyObject.of(pod).uid(), DEVICES));
-    var _ = cluster.patch(Pod.TYPE.resource(), "resumed", "", "metadata: {labels: {retry: now}}");
+            .formatted(AnyObject.of(pod).uid(), DEVICES));
+    cluster.patch(Pod.TYPE.resource(), "resumed", "", "metadata: {labels: {retry: now}}");
     eventually(
         "the status names the claim",
         () -> claimNameInStatus("resumed").equals(Optional.of("resumed-gpu")));

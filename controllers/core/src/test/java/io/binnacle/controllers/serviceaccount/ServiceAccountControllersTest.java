@@ -63,14 +63,13 @@ class ServiceAccountControllersTest {
   }
 
   private static void createSecret(String name, String account) {
-    var _ =
-        cluster.create(
-            SECRETS,
-            """
+    cluster.create(
+        SECRETS,
+        """
             metadata: {name: %s, annotations: {kubernetes.io/service-account.name: %s}}
             type: kubernetes.io/service-account-token
             """
-                .formatted(name, account));
+            .formatted(name, account));
   }
 
   private static Optional<String> data(String secret, String name) {
@@ -82,7 +81,7 @@ class ServiceAccountControllersTest {
 
   @Test
   void givesEachNamespaceADefaultAccount() {
-    var _ = cluster.create(NAMESPACES, "metadata: {name: team}");
+    cluster.create(NAMESPACES, "metadata: {name: team}");
     eventually("the account exists", () -> defaultAccount("team").isPresent());
     ObjectValue first = defaultAccount("team").orElseThrow();
     call(
@@ -138,7 +137,7 @@ class ServiceAccountControllersTest {
 
   @Test
   void deletesTokensWithTheirAccount() {
-    var _ = cluster.create(ACCOUNTS, "metadata: {name: leaver}");
+    cluster.create(ACCOUNTS, "metadata: {name: leaver}");
     createSecret("leaver-token", "leaver");
     eventually("the Secret has a token", () -> data("leaver-token", "token").isPresent());
     cluster.delete(ACCOUNTS, "leaver", "");
@@ -151,10 +150,9 @@ class ServiceAccountControllersTest {
 
   @Test
   void removesDeletedTokensFromTheirAccount() {
-    var _ =
-        cluster.create(
-            ACCOUNTS, "{metadata: {name: old}, secrets: [{name: old-token}, {name: other}]}");
-    var _ = cluster.create(ACCOUNTS, "{metadata: {name: guest}, secrets: [{name: old-token}]}");
+    cluster.create(
+        ACCOUNTS, "{metadata: {name: old}, secrets: [{name: old-token}, {name: other}]}");
+    cluster.create(ACCOUNTS, "{metadata: {name: guest}, secrets: [{name: old-token}]}");
     createSecret("old-token", "old");
     eventually("the Secret has a token", () -> data("old-token", "token").isPresent());
     cluster.delete(SECRETS, "old-token", "");

@@ -27,11 +27,9 @@ class SimulationCleanupControllerTest {
   @TempDir private Path directory;
 
   private static void createService(TestCluster cluster, String name) {
-    var _ =
-        cluster.create(
-            SERVICES,
-            "{metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}]}}"
-                .formatted(name));
+    cluster.create(
+        SERVICES,
+        "{metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}]}}".formatted(name));
   }
 
   /// Writes what release 0.6.0 wrote, which a cloud also does.
@@ -47,11 +45,10 @@ class SimulationCleanupControllerTest {
   }
 
   private static void createIngress(TestCluster cluster, String name, String manager) {
-    var _ =
-        cluster.create(
-            Ingress.TYPE.resource(),
-            "{metadata: {name: %s}, spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}}"
-                .formatted(name));
+    cluster.create(
+        Ingress.TYPE.resource(),
+        "{metadata: {name: %s}, spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}}"
+            .formatted(name));
     cluster.writeAs(
         manager,
         "PATCH",
@@ -60,14 +57,13 @@ class SimulationCleanupControllerTest {
   }
 
   private static void createDefaultClass(TestCluster cluster, String name, String provisioner) {
-    var _ =
-        cluster.create(
-            StorageClass.TYPE.resource(),
-            """
+    cluster.create(
+        StorageClass.TYPE.resource(),
+        """
             metadata: {name: %s, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
             provisioner: %s
             """
-                .formatted(name, provisioner));
+            .formatted(name, provisioner));
   }
 
   private static boolean isDefault(TestCluster cluster, String name) {
@@ -125,7 +121,7 @@ class SimulationCleanupControllerTest {
       assertThat(isBalanced(cluster, "cloud")).isTrue();
       assertThat(isBalanced(cluster, "lab")).isTrue();
 
-      var _ = cluster.create(NODES, "{metadata: {name: vm}, spec: {providerID: 'cloud://vm'}}");
+      cluster.create(NODES, "{metadata: {name: vm}, spec: {providerID: 'cloud://vm'}}");
       createBalancedService(cluster, "ambiguous", "cloud-controller-manager", "192.0.2.3");
 
       assertThat(isBalanced(cluster, "ambiguous")).isTrue();
@@ -135,9 +131,8 @@ class SimulationCleanupControllerTest {
   @Test
   void confinesAnEarlierVolumeOnlyIfNoNodeCanHaveItsData() throws Exception {
     try (TestCluster cluster = startWithOnlyHollowNodes()) {
-      var _ =
-          cluster.create(
-              NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
+      cluster.create(
+          NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
       createMountableVolume(cluster, "empty");
       cluster.registerKubelet("real");
       createMountableVolume(cluster, "used");
@@ -157,10 +152,9 @@ class SimulationCleanupControllerTest {
   @Test
   void confinesNoVolumeAfterARealNodeHasLeft() throws Exception {
     try (TestCluster cluster = startWithOnlyHollowNodes()) {
-      var _ =
-          cluster.create(
-              NODES,
-              """
+      cluster.create(
+          NODES,
+          """
               metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}
               spec: {taints: [{key: binnacle.io/real-nodes-joined, effect: NoSchedule}]}
               """);
@@ -173,9 +167,8 @@ class SimulationCleanupControllerTest {
   @Test
   void confinesNoVolumeOnAServerForRealNodes() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, CLEANUP)) {
-      var _ =
-          cluster.create(
-              NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
+      cluster.create(
+          NODES, "metadata: {name: hollow-0, annotations: {binnacle.io/hollow: 'true'}}");
       createMountableVolume(cluster, "used");
 
       assertThat(cluster.get(VOLUMES, "used").at("spec", "nodeAffinity")).isEmpty();
@@ -229,10 +222,9 @@ class SimulationCleanupControllerTest {
   @Test
   void readsTheStoredMarkOfAnUnmarkedClass() throws Exception {
     try (TestCluster cluster = startWithOnlyHollowNodes()) {
-      var _ =
-          cluster.create(
-              StorageClass.TYPE.resource(),
-              """
+      cluster.create(
+          StorageClass.TYPE.resource(),
+          """
               metadata: {name: standard, annotations: {binnacle.io/default-with-hollow-nodes: "true"}}
               provisioner: binnacle.io/simulated
               """);
@@ -242,16 +234,15 @@ class SimulationCleanupControllerTest {
   }
 
   private static void createMountableVolume(TestCluster cluster, String name) {
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: %s, annotations: {pv.kubernetes.io/provisioned-by: binnacle.io/simulated}}
             spec:
               capacity: {storage: 1Gi}
               accessModes: [ReadWriteOnce]
               hostPath: {path: /var/lib/simulated/pv, type: DirectoryOrCreate}
             """
-                .formatted(name));
+            .formatted(name));
   }
 }

@@ -75,7 +75,7 @@ class StatefulSetControllerTest {
   }
 
   private static void change(String yaml) {
-    var _ = cluster.patch(SETS, "db", "", yaml);
+    cluster.patch(SETS, "db", "", yaml);
   }
 
   private static void setImage(String image) {
@@ -125,7 +125,7 @@ class StatefulSetControllerTest {
 
   @Test
   void createsAndDeletesPodsInOrder() {
-    var _ = create("v1", 3, "ordinals: {start: 1}");
+    create("v1", 3, "ordinals: {start: 1}");
     awaitPods("db-1 v1");
     cluster.remains("one pod until it is ready", () -> pods().size() == 1);
     ObjectValue pod = cluster.get(PODS, "db-1");
@@ -149,7 +149,7 @@ class StatefulSetControllerTest {
 
   @Test
   void replacesPodsFromTheLastToThePartition() {
-    var _ = create("v1", 3, "");
+    create("v1", 3, "");
     awaitRunning("db-0 v1", "db-1 v1", "db-2 v1");
     change("spec: {updateStrategy: {rollingUpdate: {partition: 1}}}");
     setImage("v2");
@@ -171,7 +171,7 @@ class StatefulSetControllerTest {
 
   @Test
   void rollsBackToAnEarlierRevision() {
-    var _ = create("v1", 1, "revisionHistoryLimit: 1");
+    create("v1", 1, "revisionHistoryLimit: 1");
     awaitRunning("db-0 v1");
     Optional<String> first = db().text("status", "currentRevision");
     for (String image : List.of("v2", "v1")) {
@@ -194,15 +194,14 @@ class StatefulSetControllerTest {
 
   @Test
   void countsRevisionsWhoseNameIsTaken() {
-    var _ = create("v1", 0, "");
+    create("v1", 0, "");
     eventually("there is a revision", () -> db().text("status", "updateRevision").isPresent());
     String name = db().text("status", "updateRevision").orElseThrow();
     cluster.delete(SETS, "db", "");
     cluster.delete(REVISIONS, name, "");
-    var _ =
-        cluster.create(
-            REVISIONS, "{metadata: {name: %s}, revision: 7, data: {spec: {}}}".formatted(name));
-    var _ = create("v1", 0, "");
+    cluster.create(
+        REVISIONS, "{metadata: {name: %s}, revision: 7, data: {spec: {}}}".formatted(name));
+    create("v1", 0, "");
     eventually(
         "the collision is counted",
         () -> db().integer("status", "collisionCount").equals(Optional.of(1L)));
@@ -211,7 +210,7 @@ class StatefulSetControllerTest {
 
   @Test
   void createsAllPodsAtOnceIfTheyAreParallel() {
-    var _ = create("v1", 4, "podManagementPolicy: Parallel");
+    create("v1", 4, "podManagementPolicy: Parallel");
     awaitPods("db-0 v1", "db-1 v1", "db-2 v1", "db-3 v1");
     change("spec: {replicas: 1}");
     awaitPods("db-0 v1");
@@ -219,7 +218,7 @@ class StatefulSetControllerTest {
 
   @Test
   void anyNumberOfPodsBeginsWithTheFirst() {
-    var _ = create("v1", Integer.MAX_VALUE, "ordinals: {start: 7}");
+    create("v1", Integer.MAX_VALUE, "ordinals: {start: 7}");
     awaitPods("db-7 v1");
     awaitRunningFirst("db-7");
     awaitPods("db-7 v1", "db-8 v1");
@@ -232,7 +231,7 @@ class StatefulSetControllerTest {
 
   @Test
   void onDeleteStrategyWaitsForUsersToDeletePods() {
-    var _ = create("v1", 2, "updateStrategy: {type: OnDelete}");
+    create("v1", 2, "updateStrategy: {type: OnDelete}");
     awaitRunning("db-0 v1", "db-1 v1");
     setImage("v2");
     cluster.remains("the old pods", () -> pods().equals(List.of("db-0 v1", "db-1 v1")));
@@ -242,10 +241,10 @@ class StatefulSetControllerTest {
 
   @Test
   void replacesPodsThatHaveEnded() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     awaitPods("db-0 v1");
     String uid = Pod.of(cluster.get(PODS, "db-0")).uid();
-    var _ = cluster.patch(PODS, "db-0", "status", "status: {phase: Failed}");
+    cluster.patch(PODS, "db-0", "status", "status: {phase: Failed}");
     eventually(
         "there is another",
         () -> cluster.find(PODS, "db-0").filter(pod -> !Pod.of(pod).uid().equals(uid)).isPresent());
@@ -253,19 +252,18 @@ class StatefulSetControllerTest {
 
   @Test
   void waitsUntilPodsAreAvailable() {
-    var _ = create("v1", 2, "minReadySeconds: 600");
+    create("v1", 2, "minReadySeconds: 600");
     awaitPods("db-0 v1");
-    var _ =
-        cluster.patch(
-            PODS,
-            "db-0",
-            "status",
-            """
+    cluster.patch(
+        PODS,
+        "db-0",
+        "status",
+        """
             status:
               phase: Running
               conditions: [{type: Ready, status: "True", lastTransitionTime: "%s"}]
             """
-                .formatted(cluster.now().truncatedTo(ChronoUnit.SECONDS)));
+            .formatted(cluster.now().truncatedTo(ChronoUnit.SECONDS)));
     eventually(
         "it is ready", () -> db().integer("status", "readyReplicas").equals(Optional.of(1L)));
     assertThat(db().integer("status", "availableReplicas")).contains(0L);
@@ -283,7 +281,7 @@ class StatefulSetControllerTest {
 
   @Test
   void keepsTheClaimsOfPods() {
-    var _ = create("v1", 2, CLAIMS);
+    create("v1", 2, CLAIMS);
     awaitRunning("db-0 v1", "db-1 v1");
     assertThat(claims()).containsExactly("disk-db-0", "disk-db-1");
     ObjectValue claim = cluster.get(PVCS, "disk-db-0");
@@ -322,7 +320,7 @@ class StatefulSetControllerTest {
     assertThat(ownersOf("disk-db-1")).as("it is deleted with its pod").containsExactly("db-1");
     change("spec: {replicas: 2}");
     cluster.remains("the new pod waits for that", () -> pods().size() == 1);
-    var _ = cluster.patch(PVCS, "disk-db-1", "", "metadata: {labels: {app: null}}");
+    cluster.patch(PVCS, "disk-db-1", "", "metadata: {labels: {app: null}}");
     cluster.delete(PVCS, "disk-db-1", "");
     awaitRunning("db-0 v1", "db-1 v1");
     assertThat(ownersOf("disk-db-1")).containsExactly("db");
@@ -330,9 +328,9 @@ class StatefulSetControllerTest {
 
   @Test
   void aTerminatingPodKeepsOwningItsClaimWhenItsOrdinalReturns() {
-    var _ = create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}");
+    create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}");
     awaitRunning("db-0 v1");
-    var _ = cluster.patch(PODS, "db-0", "", "metadata: {finalizers: [example.com/a]}");
+    cluster.patch(PODS, "db-0", "", "metadata: {finalizers: [example.com/a]}");
     try {
       change("spec: {replicas: 0}");
       eventually("the pod terminates", () -> Pod.of(cluster.get(PODS, "db-0")).isBeingDeleted());
@@ -344,7 +342,7 @@ class StatefulSetControllerTest {
       assertThat(ownersOf("disk-db-0")).containsExactly("db-0");
     } finally {
       cluster.delete(SETS, "db", "");
-      var _ = cluster.patch(PODS, "db-0", "", "metadata: {finalizers: null}");
+      cluster.patch(PODS, "db-0", "", "metadata: {finalizers: null}");
     }
   }
 
@@ -357,16 +355,15 @@ class StatefulSetControllerTest {
   @Test
   void adoptsOnlyPodsWithItsName() {
     for (String name : List.of("db-0", "db-x", "other-1")) {
-      var _ =
-          cluster.create(
-              PODS,
-              """
+      cluster.create(
+          PODS,
+          """
               metadata: {name: %s, labels: {app: db}}
               spec: {containers: [{name: main, image: v1}]}
               """
-                  .formatted(name));
+              .formatted(name));
     }
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     assertThat(Pod.of(cluster.get(PODS, "db-0")).labels().keySet()).containsExactly("app");
     cluster.runPod("db-0");
     eventually(
@@ -381,7 +378,7 @@ class StatefulSetControllerTest {
 
   @Test
   void doesNotSpreadAStuckRolloutWithoutAPartition() {
-    var _ = create("v1", 3, "updateStrategy: {type: RollingUpdate}");
+    create("v1", 3, "updateStrategy: {type: RollingUpdate}");
     awaitRunning("db-0 v1", "db-1 v1", "db-2 v1");
     setImage("v2");
     assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
@@ -393,7 +390,7 @@ class StatefulSetControllerTest {
 
   @Test
   void recreatesADeletedRevision() {
-    var _ = create("v1", 0, "");
+    create("v1", 0, "");
     String name = db().text("status", "updateRevision").orElseThrow();
     cluster.delete(REVISIONS, name, "");
     assertThat(cluster.list(REVISIONS))
@@ -404,7 +401,7 @@ class StatefulSetControllerTest {
 
   @Test
   void keepsAllRevisionsIfTheLimitIsNegative() {
-    var _ = create("v1", 0, "revisionHistoryLimit: -1");
+    create("v1", 0, "revisionHistoryLimit: -1");
     setImage("v2");
     setImage("v3");
     assertThat(cluster.list(REVISIONS)).hasSize(3);
@@ -412,23 +409,22 @@ class StatefulSetControllerTest {
 
   @Test
   void createsClaimsInTheNamespaceOfTheSet() {
-    var _ = create("v1", 1, CLAIMS.replace("name: disk", "name: disk, namespace: other"));
+    create("v1", 1, CLAIMS.replace("name: disk", "name: disk, namespace: other"));
     assertThat(claims()).containsExactly("disk-db-0");
     assertThat(pods()).containsExactly("db-0 v1");
   }
 
   @Test
   void reportsAClaimThatAlreadyHasAnotherController() {
-    var _ =
-        cluster.create(
-            PVCS,
-            """
+    cluster.create(
+        PVCS,
+        """
             metadata:
               name: disk-db-0
               ownerReferences: [{apiVersion: v1, kind: Secret, name: a, uid: a, controller: true}]
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
             """);
-    var _ = create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}");
+    create("v1", 1, CLAIMS + "persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}");
     eventually(
         "the conflict is reported",
         () ->
@@ -448,7 +444,7 @@ class StatefulSetControllerTest {
 
   @Test
   void reportsANewRetentionPolicyAsAnUpdateOfThePod() {
-    var _ = create("v1", 1, CLAIMS);
+    create("v1", 1, CLAIMS);
     awaitRunning("db-0 v1");
     change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
     awaitEvent("Update Pod db-0 in StatefulSet db successful");
@@ -456,9 +452,8 @@ class StatefulSetControllerTest {
 
   @Test
   void keepsConditionsOfOtherClients() {
-    var _ = create("v1", 0, "");
-    var _ =
-        cluster.patch(SETS, "db", "status", "status: {conditions: [{type: A, status: 'True'}]}");
+    create("v1", 0, "");
+    cluster.patch(SETS, "db", "status", "status: {conditions: [{type: A, status: 'True'}]}");
     assertThat(db().items("status", "conditions")).hasSize(1);
   }
 
@@ -466,12 +461,10 @@ class StatefulSetControllerTest {
   void createsOtherClaimsAndDeletesOldRevisionsIfAClaimIsRejected() {
     String rejected =
         CLAIMS.replace("volumeClaimTemplates:\n", "").replace("disk", "bad").replace("fast", "a b");
-    var _ =
-        create(
-            "v1",
-            0,
-            "revisionHistoryLimit: 0\n"
-                + CLAIMS.replace("Templates:\n", "Templates:\n" + rejected));
+    create(
+        "v1",
+        0,
+        "revisionHistoryLimit: 0\n" + CLAIMS.replace("Templates:\n", "Templates:\n" + rejected));
     change("spec: {replicas: 1, template: {spec: {containers: [{name: main, image: v2}]}}}");
     awaitEvent("Create Pod db-0 in StatefulSet db failed error: failed to create PVC bad-db-0: ");
     assertThat(claims()).containsExactly("disk-db-0");
@@ -483,8 +476,8 @@ class StatefulSetControllerTest {
 
   @Test
   void aNewRetentionPolicyWaitsUntilARunningPodIsReady() {
-    var _ = create("v1", 1, CLAIMS);
-    var _ = cluster.patch(PODS, "db-0", "status", "status: {phase: Running}");
+    create("v1", 1, CLAIMS);
+    cluster.patch(PODS, "db-0", "status", "status: {phase: Running}");
     change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
     assertThat(ownersOf("disk-db-0")).isEmpty();
 
@@ -494,14 +487,14 @@ class StatefulSetControllerTest {
 
   @Test
   void aNewRetentionPolicyAppliesToAPendingPod() {
-    var _ = create("v1", 1, CLAIMS);
+    create("v1", 1, CLAIMS);
     change("spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
     assertThat(ownersOf("disk-db-0")).containsExactly("db");
   }
 
   @Test
   void countsPodsDuringItsDeletionWithoutCreatingARevision() {
-    var _ = create("v1", 1, "");
+    create("v1", 1, "");
     String revision = db().text("status", "updateRevision").orElseThrow();
     cluster.delete(SETS, "db", "propagationPolicy: Foreground");
     cluster.delete(REVISIONS, revision, "");
@@ -530,7 +523,7 @@ class StatefulSetControllerTest {
   @Test
   void replacesPodsWhenTheNotationOfAQuantityChanges() {
     String limit = "v1, resources: {limits: {memory: '%s'}}";
-    var _ = create(limit.formatted("1Gi"), 1, "");
+    create(limit.formatted("1Gi"), 1, "");
     awaitRunning("db-0 v1");
     String uid = Pod.of(cluster.get(PODS, "db-0")).uid();
 
@@ -544,13 +537,12 @@ class StatefulSetControllerTest {
 
   @Test
   void aPodWithLeadingZerosTakesAnOrdinalAndBlocksTheNextOnes() {
-    var _ =
-        cluster.create(
-            PODS,
-            "{metadata: {name: db-00, labels: {app: db}}, spec: {containers: [{name: c, image: v1}]}}");
+    cluster.create(
+        PODS,
+        "{metadata: {name: db-00, labels: {app: db}}, spec: {containers: [{name: c, image: v1}]}}");
     cluster.runPod("db-00");
 
-    var _ = create("v1", 2, "");
+    create("v1", 2, "");
 
     awaitEvent("Update Pod db-0 in StatefulSet db failed error: ");
     assertThat(pods()).containsExactly("db-00 v1");

@@ -1,12 +1,15 @@
 package io.binnacle.controllers.storagemigration;
 
-import io.binnacle.spi.model.KubernetesFeatures;
-import io.binnacle.apimachinery.features.FeatureGate;
 import static io.binnacle.controllers.cluster.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedClient;
@@ -21,8 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.binnacle.apimachinery.features.OptionalApis;
 
 /// Kubernetes 1.35 rejects a status without a checkpoint, or one that is running and finished.
 class MigrationOn135Test {
@@ -53,7 +54,7 @@ class MigrationOn135Test {
         TestCluster.parse(
             "{metadata: {name: %s}, spec: {resource: {resource: %s}}}"
                 .formatted(resource, resource));
-    var _ = TestCluster.call(() -> cluster.client().create(MIGRATIONS, "", created));
+    TestCluster.call(() -> cluster.client().create(MIGRATIONS, "", created));
     eventually(
         "the migration has finished",
         () -> {
@@ -79,7 +80,7 @@ class MigrationOn135Test {
 
   @Test
   void aStatusNeedsACheckpointAndCannotRunAfterItsResult() {
-    var _ = migrate("secrets");
+    migrate("secrets");
     StorageVersionMigration invalid =
         MigrationConditions.started(migration("secrets"), Instant.EPOCH)
             .withStatus(status -> status.withResourceVersion(""));

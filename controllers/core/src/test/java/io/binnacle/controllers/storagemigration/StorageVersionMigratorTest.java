@@ -69,10 +69,9 @@ class StorageVersionMigratorTest {
   /// Creates a CRD with objects that are stored in `v1`.
   private static void define(String plural, int objects) {
     String name = plural + ".example.com";
-    var _ =
-        cluster.create(
-            CRDS,
-            """
+    cluster.create(
+        CRDS,
+        """
             metadata: {name: %s}
             spec:
               group: example.com
@@ -80,20 +79,18 @@ class StorageVersionMigratorTest {
               scope: Namespaced
               versions: %s
             """
-                .formatted(name, plural, plural, versions("v1", 9, "v1", "v2")));
+            .formatted(name, plural, plural, versions("v1", 9, "v1", "v2")));
     eventually("it is served", () -> Conditions.isTrue(crd(plural), "Established"));
     for (int i = 0; i < objects; i++) {
-      var _ =
-          cluster.create(
-              resource(plural, "v1"),
-              "{apiVersion: example.com/v1, kind: K%s, metadata: {name: o%d}}"
-                  .formatted(plural, i));
+      cluster.create(
+          resource(plural, "v1"),
+          "{apiVersion: example.com/v1, kind: K%s, metadata: {name: o%d}}".formatted(plural, i));
     }
   }
 
   private static void storeInV2(String plural) {
     String patch = "spec: {versions: %s}".formatted(versions("v2", 9, "v1", "v2"));
-    var _ = cluster.patch(CRDS, plural + ".example.com", "", patch);
+    cluster.patch(CRDS, plural + ".example.com", "", patch);
   }
 
   private static GroupVersionResource resource(String plural, String version) {
@@ -109,7 +106,7 @@ class StorageVersionMigratorTest {
         TestCluster.parse(
             "{metadata: {name: %s}, spec: {resource: {group: '%s', resource: %s}}}"
                 .formatted(name, group, resource));
-    var _ = TestCluster.call(() -> cluster.client().create(MIGRATIONS, "", migration));
+    TestCluster.call(() -> cluster.client().create(MIGRATIONS, "", migration));
   }
 
   private static StorageVersionMigration migration(String name) {
@@ -195,7 +192,7 @@ class StorageVersionMigratorTest {
 
     crd.start("overtaken");
     String patch = "spec: {versions: %s}".formatted(versions("v2", 5, "v1", "v2"));
-    var _ = cluster.patch(CRDS, "gadgets.example.com", "", patch);
+    cluster.patch(CRDS, "gadgets.example.com", "", patch);
     crd.finish(/* hasSucceeded= */ true);
     // The step is repeated if the migration's own status cannot be written.
     crd.finish(/* hasSucceeded= */ true);

@@ -58,29 +58,27 @@ class DeviceTaintRulesTest {
                     """
                         .formatted(name, podSpec)))
             .uid();
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata:
               name: %1$s
               ownerReferences: [{apiVersion: v1, kind: Pod, name: %1$s, uid: %2$s, controller: true}]
             spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
             """
-                .formatted(name, uid));
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            name,
-            "status",
-            """
+            .formatted(name, uid));
+    cluster.patch(
+        CLAIMS,
+        name,
+        "status",
+        """
             status:
               allocation:
                 devices:
                   results: [{request: gpu, driver: d, pool: %1$s, device: %2$s, tolerations: [%3$s]}]
               reservedFor: [{resource: pods, name: %2$s, uid: %4$s}]
             """
-                .formatted(pool, name, tolerations, uid));
+            .formatted(pool, name, tolerations, uid));
   }
 
   private static void createUser(String name, String pool, String tolerations) {
@@ -89,14 +87,13 @@ class DeviceTaintRulesTest {
   }
 
   private static void createRule(String pool, String effect) {
-    var _ =
-        cluster.create(
-            RULES,
-            """
+    cluster.create(
+        RULES,
+        """
             metadata: {name: %1$s}
             spec: {deviceSelector: {pool: %1$s}, taint: {key: broken, effect: %2$s}}
             """
-                .formatted(pool, effect));
+            .formatted(pool, effect));
   }
 
   private static boolean isDeleted(String pod) {
@@ -112,10 +109,9 @@ class DeviceTaintRulesTest {
 
   @Test
   void aRulePreviewsItsEvictionsAndThenReportsTheirProgress() {
-    var _ =
-        cluster.create(
-            ResourceSlice.TYPE.resource(),
-            """
+    cluster.create(
+        ResourceSlice.TYPE.resource(),
+        """
             metadata: {name: gpus}
             spec:
               driver: d
@@ -134,7 +130,7 @@ class DeviceTaintRulesTest {
     cluster.advance(Duration.ofHours(2));
     assertThat(isDeleted("now")).isFalse();
 
-    var _ = cluster.patch(RULES, "gpus", "", "spec: {taint: {effect: NoExecute}}");
+    cluster.patch(RULES, "gpus", "", "spec: {taint: {effect: NoExecute}}");
     cluster.advance(STATUS_PERIOD);
     assertThat(isDeleted("now")).isTrue();
     assertThat(isDeleted("later")).as("the toleration begins with the new effect").isFalse();
@@ -193,12 +189,11 @@ class DeviceTaintRulesTest {
     assertThat(progress("extended")).isEqualTo("False NotStarted: ");
     createUser("implicit", "", "extended", "");
     assertThat(isDeleted("implicit")).isFalse();
-    var _ =
-        cluster.patch(
-            PODS,
-            "implicit",
-            "status",
-            """
+    cluster.patch(
+        PODS,
+        "implicit",
+        "status",
+        """
             status:
               extendedResourceClaimStatus:
                 resourceClaimName: implicit

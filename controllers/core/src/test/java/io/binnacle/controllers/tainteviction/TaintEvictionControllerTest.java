@@ -109,32 +109,30 @@ class TaintEvictionControllerTest {
   }
 
   private static void createNode() {
-    var _ = cluster.create(Node.TYPE.resource(), "{metadata: {name: node}}");
+    cluster.create(Node.TYPE.resource(), "{metadata: {name: node}}");
   }
 
   private static void taint(String taints) {
-    var _ =
-        cluster.patch(Node.TYPE.resource(), "node", "", "spec: {taints: [%s]}".formatted(taints));
+    cluster.patch(Node.TYPE.resource(), "node", "", "spec: {taints: [%s]}".formatted(taints));
   }
 
   private static void createPod(String name, String tolerations) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, finalizers: [example.com/kept]}
             spec:
               nodeName: node
               containers: [{name: main, image: none}]
               tolerations: [%s]
             """
-                .formatted(name, tolerations));
+            .formatted(name, tolerations));
   }
 
   /// Lets the API server remove pods whose deletion the test wants to see.
   private static void release(String... names) {
     for (String name : names) {
-      var _ = cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
+      cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {finalizers: null}");
     }
   }
 
@@ -221,10 +219,9 @@ class TaintEvictionControllerTest {
   }
 
   private static void createSlice(String taints) {
-    var _ =
-        cluster.create(
-            SLICES,
-            """
+    cluster.create(
+        SLICES,
+        """
             metadata: {name: gpus}
             spec:
               driver: gpu.example.com
@@ -232,17 +229,16 @@ class TaintEvictionControllerTest {
               pool: {name: node, generation: 1, resourceSliceCount: 1}
               devices: [{name: gpu-0, taints: [%s]}]
             """
-                .formatted(taints));
+            .formatted(taints));
   }
 
   @Test
   void podsWithATaintedDeviceAreDeleted() {
     createNode();
     createSlice("");
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata: {name: gpu}
             spec:
               devices:
@@ -258,26 +254,24 @@ class TaintEvictionControllerTest {
               resourceClaims: [{name: gpu, resourceClaimName: gpu}]
               containers: [{name: main, image: none, resources: {claims: [{name: gpu}]}}]
             """);
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            "gpu",
-            "status",
-            """
+    cluster.patch(
+        CLAIMS,
+        "gpu",
+        "status",
+        """
             status:
               allocation:
                 devices:
                   results: [{request: gpu, driver: gpu.example.com, pool: node, device: gpu-0}]
               reservedFor: [{resource: pods, name: train, uid: %s}]
             """
-                .formatted(AnyObject.of(pod).uid()));
+            .formatted(AnyObject.of(pod).uid()));
     cluster.remains("the pod may stay", () -> !isDeleted("train"));
-    var _ =
-        cluster.patch(
-            SLICES,
-            "gpus",
-            "",
-            "spec: {devices: [{name: gpu-0, taints: [{key: broken, effect: NoExecute}]}]}");
+    cluster.patch(
+        SLICES,
+        "gpus",
+        "",
+        "spec: {devices: [{name: gpu-0, taints: [{key: broken, effect: NoExecute}]}]}");
     eventually("the pod is deleted", () -> isDeleted("train"));
     eventually("an Event says so", () -> hasEvent("train", "Marking for deletion"));
     release("train");
@@ -297,33 +291,31 @@ class TaintEvictionControllerTest {
               resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]
               containers: [{name: main, image: none}]
             """);
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata:
               name: late
               ownerReferences: [{apiVersion: v1, kind: Pod, name: late, uid: %s, controller: true}]
             spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
             """
-                .formatted(AnyObject.of(pod).uid()));
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            "late",
-            "status",
-            """
+            .formatted(AnyObject.of(pod).uid()));
+    cluster.patch(
+        CLAIMS,
+        "late",
+        "status",
+        """
             status:
               allocation:
                 devices:
                   results: [{request: gpu, driver: gpu.example.com, pool: node, device: gpu-0}]
               reservedFor: [{resource: pods, name: late, uid: %s}]
             """
-                .formatted(AnyObject.of(pod).uid()));
+            .formatted(AnyObject.of(pod).uid()));
     assertThat(isDeleted("late")).isFalse();
 
     String status = "status: {resourceClaimStatuses: [{name: gpu, resourceClaimName: late}]}";
-    var _ = cluster.patch(Pod.TYPE.resource(), "late", "status", status);
+    cluster.patch(Pod.TYPE.resource(), "late", "status", status);
 
     eventually("the pod is deleted", () -> isDeleted("late"));
     release("late");

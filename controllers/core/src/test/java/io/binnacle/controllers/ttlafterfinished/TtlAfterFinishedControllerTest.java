@@ -23,7 +23,7 @@ class TtlAfterFinishedControllerTest {
       eventually("the time of one is over", () -> isDeleted(cluster, "short"));
       cluster.remains(
           "others stay", () -> !isDeleted(cluster, "none") && !isDeleted(cluster, "long"));
-      var _ = cluster.patch(JOBS, "long", "", "spec: {ttlSecondsAfterFinished: 0}");
+      cluster.patch(JOBS, "long", "", "spec: {ttlSecondsAfterFinished: 0}");
       eventually("the time is shorter now", () -> isDeleted(cluster, "long"));
     }
   }
@@ -34,23 +34,21 @@ class TtlAfterFinishedControllerTest {
   }
 
   private static void create(TestCluster cluster, String name, String spec) {
-    var _ =
-        cluster.create(
-            JOBS,
-            """
+    cluster.create(
+        JOBS,
+        """
             metadata: {name: %s}
             spec:
               %s
               template: {spec: {restartPolicy: Never, containers: [{name: main, image: none}]}}
             """
-                .formatted(name, spec));
+            .formatted(name, spec));
     String now = cluster.now().truncatedTo(ChronoUnit.SECONDS).toString();
-    var _ =
-        cluster.patch(
-            JOBS,
-            name,
-            "status",
-            """
+    cluster.patch(
+        JOBS,
+        name,
+        "status",
+        """
             status:
               startTime: "%s"
               completionTime: "%s"
@@ -58,6 +56,6 @@ class TtlAfterFinishedControllerTest {
               - {type: SuccessCriteriaMet, status: "True", lastTransitionTime: "%s"}
               - {type: Complete, status: "True", lastTransitionTime: "%s"}
             """
-                .formatted(now, now, now, now));
+            .formatted(now, now, now, now));
   }
 }

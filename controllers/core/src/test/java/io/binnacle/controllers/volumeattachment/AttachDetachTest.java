@@ -44,15 +44,14 @@ class AttachDetachTest {
             "persistentvolume-attach-detach-controller",
             "persistentvolume-binder-controller");
     for (String node : List.of("one", "two")) {
-      var _ =
-          cluster.create(
-              NODES,
-              """
+      cluster.create(
+          NODES,
+          """
               metadata:
                 name: %s
                 annotations: {volumes.kubernetes.io/controller-managed-attach-detach: "true"}
               """
-                  .formatted(node));
+              .formatted(node));
       setInUse(node, "");
     }
   }
@@ -63,13 +62,12 @@ class AttachDetachTest {
   }
 
   private static void setInUse(String node, String volumes) {
-    var _ =
-        cluster.patch(
-            NODES,
-            node,
-            "status",
-            "status: {volumesInUse: [%s], conditions: [{type: Ready, status: 'True'}]}"
-                .formatted(volumes));
+    cluster.patch(
+        NODES,
+        node,
+        "status",
+        "status: {volumesInUse: [%s], conditions: [{type: Ready, status: 'True'}]}"
+            .formatted(volumes));
   }
 
   /// Creates a volume, and a claim that is bound to it.
@@ -79,28 +77,26 @@ class AttachDetachTest {
   }
 
   private static void createStorage(String name, String accessMode, String source) {
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: %s}
             spec:
               accessModes: [%s]
               capacity: {storage: 1Gi}
               %s
             """
-                .formatted(name, accessMode, source));
-    var _ =
-        cluster.create(
-            PersistentVolumeClaim.TYPE.resource(),
-            """
+            .formatted(name, accessMode, source));
+    cluster.create(
+        PersistentVolumeClaim.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec:
               accessModes: [%s]
               resources: {requests: {storage: 1Gi}}
               volumeName: %s
             """
-                .formatted(name, accessMode, name));
+            .formatted(name, accessMode, name));
   }
 
   private static void createPod(String name, String claim, String node) {
@@ -108,17 +104,16 @@ class AttachDetachTest {
   }
 
   private static void createPodWith(String volume, String name, String node) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec:
               nodeName: %s
               containers: [{name: main, image: none}]
               volumes: [{name: data, %s}]
             """
-                .formatted(name, node, volume));
+            .formatted(name, node, volume));
   }
 
   private static Optional<ObjectValue> attachment(String volume, String node) {
@@ -156,19 +151,17 @@ class AttachDetachTest {
     assertThat(isReported("a", "one")).as("it is not attached yet").isFalse();
 
     String name = new Attachment("csi.example.com", "disk-a", "one").name();
-    var _ =
-        cluster.patch(
-            VolumeAttachment.TYPE.resource(),
-            name,
-            "status",
-            "status: {attached: false, attachError: {message: no such disk}}");
+    cluster.patch(
+        VolumeAttachment.TYPE.resource(),
+        name,
+        "status",
+        "status: {attached: false, attachError: {message: no such disk}}");
     awaitEvent("AttachVolume.Attach failed for volume \"a\" : no such disk");
-    var _ =
-        cluster.patch(
-            VolumeAttachment.TYPE.resource(),
-            name,
-            "status",
-            "status: {attached: true, attachError: null}");
+    cluster.patch(
+        VolumeAttachment.TYPE.resource(),
+        name,
+        "status",
+        "status: {attached: true, attachError: null}");
     eventually("the kubelet is told", () -> isReported("a", "one"));
     awaitEvent("AttachVolume.Attach succeeded for volume \"a\"");
 
@@ -267,9 +260,8 @@ class AttachDetachTest {
 
   @Test
   void attachesAVolumeWhenItsDriverBeginsToRequireIt() {
-    var _ =
-        cluster.create(
-            CSIDriver.TYPE.resource(), "{metadata: {name: late}, spec: {attachRequired: false}}");
+    cluster.create(
+        CSIDriver.TYPE.resource(), "{metadata: {name: late}, spec: {attachRequired: false}}");
     createStorage("late", "ReadWriteOnce", "csi: {driver: late, volumeHandle: disk}");
     createPod("late", "late", "one");
     String name = new Attachment("late", "disk", "one").name();
@@ -328,10 +320,9 @@ class AttachDetachTest {
   @CsvSource({"mounted, true", "unmounted, false"})
   void waitsSixMinutesForAVolumeThatADeletedNodeHadMounted(String name, boolean isMounted) {
     String statusName = "kubernetes.io/fc/[" + name + "]";
-    var _ =
-        cluster.create(
-            NODES,
-            """
+    cluster.create(
+        NODES,
+        """
             metadata:
               name: gone
               annotations: {volumes.kubernetes.io/controller-managed-attach-detach: "true"}

@@ -48,19 +48,18 @@ class UnrecognizedVolumesTest {
   /// Creates the node without the annotation that makes the controller manage it.
   @BeforeEach
   void createNode() {
-    var _ = cluster.create(Node.TYPE.resource(), named("metadata: {name: NAME}"));
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            name,
-            "status",
-            """
+    cluster.create(Node.TYPE.resource(), named("metadata: {name: NAME}"));
+    cluster.patch(
+        Node.TYPE.resource(),
+        name,
+        "status",
+        """
             status:
               conditions: [{type: Ready, status: "False"}]
               volumesInUse: ["%1$s"]
               volumesAttached: [{name: "%1$s", devicePath: ""}]
             """
-                .formatted(attachment.statusName()));
+            .formatted(attachment.statusName()));
   }
 
   @ParameterizedTest
@@ -119,7 +118,7 @@ class UnrecognizedVolumesTest {
     String status =
         "status: {volumesAttached: [%s, {name: '%s', devicePath: ''}]}"
             .formatted(inTree, attachment.statusName());
-    var _ = cluster.patch(Node.TYPE.resource(), name, "status", status);
+    cluster.patch(Node.TYPE.resource(), name, "status", status);
     takeOver();
     assertThat(cluster.get(Node.TYPE.resource(), name).items("status", "volumesAttached"))
         .containsExactly(TestCluster.parse(inTree));
@@ -134,7 +133,7 @@ class UnrecognizedVolumesTest {
       ObjectValue claim = createClaim("NAME", phase);
       if (volumeHasClaimUid) {
         String binding = "spec: {claimRef: {uid: '%s'}}".formatted(AnyObject.of(claim).uid());
-        var _ = cluster.patch(PersistentVolume.TYPE.resource(), name, "", binding);
+        cluster.patch(PersistentVolume.TYPE.resource(), name, "", binding);
       }
     }
     createPod();
@@ -150,7 +149,7 @@ class UnrecognizedVolumesTest {
   @Test
   void detachesVolumeOfEarlierClaimWithSameName() {
     createVolume(CSI);
-    var _ = createClaim("another", "Pending");
+    createClaim("another", "Pending");
     createPod();
     createAttachment(FROM_VOLUME);
     takeOver();
@@ -172,7 +171,7 @@ class UnrecognizedVolumesTest {
           %s
         """
             .formatted(source);
-    var _ = cluster.create(PersistentVolume.TYPE.resource(), named(volume));
+    cluster.create(PersistentVolume.TYPE.resource(), named(volume));
   }
 
   private ObjectValue createClaim(String volume, String phase) {
@@ -182,7 +181,7 @@ class UnrecognizedVolumesTest {
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %s}
         """
             .formatted(volume);
-    var _ = cluster.create(PersistentVolumeClaim.TYPE.resource(), named(claim));
+    cluster.create(PersistentVolumeClaim.TYPE.resource(), named(claim));
     return cluster.patch(
         PersistentVolumeClaim.TYPE.resource(), name, "status", "status: {phase: " + phase + "}");
   }
@@ -201,26 +200,21 @@ class UnrecognizedVolumesTest {
           volumes: [{name: data, %s}]
         """
             .formatted(volume);
-    var _ = cluster.create(Pod.TYPE.resource(), named(pod));
+    cluster.create(Pod.TYPE.resource(), named(pod));
   }
 
   private void createAttachment(String source) {
     String yaml =
         "{metadata: {name: %s}, spec: {attacher: %s, nodeName: NAME, source: {%s}}}"
             .formatted(attachment.name(), DRIVER, source);
-    var _ = cluster.create(VolumeAttachment.TYPE.resource(), named(yaml));
-    var _ =
-        cluster.patch(
-            VolumeAttachment.TYPE.resource(),
-            attachment.name(),
-            "status",
-            "status: {attached: true}");
+    cluster.create(VolumeAttachment.TYPE.resource(), named(yaml));
+    cluster.patch(
+        VolumeAttachment.TYPE.resource(), attachment.name(), "status", "status: {attached: true}");
   }
 
   private void takeOver() {
     String managed = "volumes.kubernetes.io/controller-managed-attach-detach: 'true'";
-    var _ =
-        cluster.patch(Node.TYPE.resource(), name, "", "metadata: {annotations: {" + managed + "}}");
+    cluster.patch(Node.TYPE.resource(), name, "", "metadata: {annotations: {" + managed + "}}");
     passDetachTimeout();
   }
 

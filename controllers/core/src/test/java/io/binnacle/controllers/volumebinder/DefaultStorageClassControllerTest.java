@@ -33,17 +33,16 @@ class DefaultStorageClassControllerTest {
       cluster.assertResyncWritesNothing();
       assertThat(cluster.list(StorageClass.TYPE.resource())).isEmpty();
 
-      var _ =
-          cluster.create(
-              StorageClass.TYPE.resource(),
-              """
+      cluster.create(
+          StorageClass.TYPE.resource(),
+          """
               metadata:
                 name: own
                 annotations: {storageclass.kubernetes.io/is-default-class: "true"}
               provisioner: example.com/disk
               """);
       cluster.client().delete(CONFIG_MAPS, MARKER, ObjectValue.empty());
-      var _ = new DefaultStorageClassController().reconcile(MARKER, cluster.client());
+      new DefaultStorageClassController().reconcile(MARKER, cluster.client());
 
       assertThat(cluster.list(StorageClass.TYPE.resource()))
           .map(each -> AnyObject.of(each).name())
@@ -53,7 +52,7 @@ class DefaultStorageClassControllerTest {
       cluster.delete(StorageClass.TYPE.resource(), "own", "");
       cluster.client().delete(CONFIG_MAPS, MARKER, ObjectValue.empty());
       cluster.registerKubelet("real");
-      var _ = new DefaultStorageClassController().reconcile(MARKER, cluster.client());
+      new DefaultStorageClassController().reconcile(MARKER, cluster.client());
 
       assertThat(cluster.list(StorageClass.TYPE.resource())).isEmpty();
     }

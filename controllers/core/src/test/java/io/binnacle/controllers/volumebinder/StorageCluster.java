@@ -61,10 +61,9 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
   }
 
   void createVolume(String name, String size, String spec) {
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: %s}
             spec:
               capacity: {storage: %s}
@@ -72,7 +71,7 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
               hostPath: {path: /tmp/%s}
               %s
             """
-                .formatted(name, size, name, spec));
+            .formatted(name, size, name, spec));
   }
 
   ObjectValue createClaim(String name, String size, String spec) {
@@ -89,10 +88,9 @@ record StorageCluster(TestCluster cluster) implements AutoCloseable {
   }
 
   void createClass(String name, String provisioner, String fields) {
-    var _ =
-        cluster.create(
-            CLASSES,
-            "{metadata: {name: %s}, provisioner: %s, %s}".formatted(name, provisioner, fields));
+    cluster.create(
+        CLASSES,
+        "{metadata: {name: %s}, provisioner: %s, %s}".formatted(name, provisioner, fields));
   }
 
   String phase(GroupVersionResource resource, String name) {

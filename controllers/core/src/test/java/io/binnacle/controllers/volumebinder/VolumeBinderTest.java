@@ -80,12 +80,12 @@ class VolumeBinderTest {
 
   @Test
   void bindsWaitingClaimsWhenVolumesAppear() {
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: ''");
+    storage.createClaim("data", "1Gi", "storageClassName: ''");
     storage.awaitEvent("data", "FailedBinding", "no persistent volumes available for this claim");
     storage.createVolume("late", "1Gi", "");
     storage.awaitPhase(CLAIMS, "data", "Bound");
 
-    var _ = storage.createClaim("picky", "1Gi", "volumeName: named");
+    storage.createClaim("picky", "1Gi", "volumeName: named");
     storage
         .cluster()
         .remains("the claim waits", () -> storage.phase(CLAIMS, "picky").equals("Pending"));
@@ -102,7 +102,7 @@ class VolumeBinderTest {
             () -> {
               for (int i = 0; i < count; i++) {
                 storage.createVolume("pv-" + i, "1Gi", "");
-                var _ = storage.createClaim("claim-" + i, "1Gi", "storageClassName: ''");
+                storage.createClaim("claim-" + i, "1Gi", "storageClassName: ''");
               }
             });
     Set<String> used = new HashSet<>();
@@ -138,9 +138,9 @@ class VolumeBinderTest {
   void explainsWhyARequestedVolumeCannotBeBound() {
     storage.createVolume("small", "1Gi", "");
     storage.createVolume("taken", "1Gi", "claimRef: {namespace: default, name: somebody}");
-    var _ = storage.createClaim("large", "5Gi", "volumeName: small");
+    storage.createClaim("large", "5Gi", "volumeName: small");
     storage.awaitEvent("large", "VolumeMismatch", "\"small\": requested PV is too small");
-    var _ = storage.createClaim("thief", "1Gi", "volumeName: taken");
+    storage.createClaim("thief", "1Gi", "volumeName: taken");
     storage.awaitEvent(
         "thief", "FailedBinding", "volume \"taken\" already bound to a different claim.");
     assertThat(storage.phase(CLAIMS, "large")).isEqualTo("Pending");
@@ -160,12 +160,11 @@ class VolumeBinderTest {
     storage.awaitPhase(VOLUMES, "wrong", "Available");
     assertThat(storage.cluster().get(VOLUMES, "wrong").at("spec", "claimRef", "uid")).isEmpty();
 
-    var _ =
-        storage
-            .cluster()
-            .create(
-                CLAIMS,
-                """
+    storage
+        .cluster()
+        .create(
+            CLAIMS,
+            """
                 metadata: {name: second, annotations: {pv.kubernetes.io/bind-completed: "yes"}}
                 spec:
                   resources: {requests: {storage: 1Gi}}
@@ -179,8 +178,8 @@ class VolumeBinderTest {
   @Test
   void isQuietOnceEverythingIsBound() {
     storage.createVolume("a", "1Gi", "");
-    var _ = storage.createClaim("bound", "1Gi", "volumeName: a");
-    var _ = storage.createClaim("waiting", "2Gi", "storageClassName: ''");
+    storage.createClaim("bound", "1Gi", "volumeName: a");
+    storage.createClaim("waiting", "2Gi", "storageClassName: ''");
     storage.awaitPhase(CLAIMS, "bound", "Bound");
     storage.awaitEvent("waiting", "FailedBinding", "no persistent volumes available");
     List<ObjectValue> before = everything();
@@ -197,11 +196,11 @@ class VolumeBinderTest {
   @CsvSource({"1G, fast", "1Gi, typo"})
   void bindsAWaitingClaimWhenAVolumeIsCorrected(String size, String storageClass) {
     storage.createVolume("disk", size, "storageClassName: " + storageClass);
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: fast");
+    storage.createClaim("data", "1Gi", "storageClassName: fast");
     assertThat(storage.phase(CLAIMS, "data")).isEqualTo("Pending");
 
     String correction = "spec: {storageClassName: fast, capacity: {storage: 1Gi}}";
-    var _ = storage.cluster().patch(VOLUMES, "disk", "", correction);
+    storage.cluster().patch(VOLUMES, "disk", "", correction);
 
     assertThat(storage.phase(CLAIMS, "data")).isEqualTo("Bound");
   }
@@ -211,25 +210,21 @@ class VolumeBinderTest {
   void retriesUnboundClaimsPeriodically() throws SpiException {
     TestCluster cluster = storage.cluster();
     storage.createClass("late", "example.com/disk", "volumeBindingMode: WaitForFirstConsumer");
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: late");
+    storage.createClaim("data", "1Gi", "storageClassName: late");
     for (String name : List.of("a", "b")) {
-      var _ =
-          cluster.create(
-              Pod.TYPE.resource(),
-              """
+      cluster.create(
+          Pod.TYPE.resource(),
+          """
               metadata: {name: %s}
               spec:
                 containers: [{name: main, image: none}]
                 volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
               """
-                  .formatted(name));
+              .formatted(name));
     }
     cluster.advance(Duration.ofMinutes(1));
     ObjectValue binding = TestCluster.parse("{metadata: {name: a}, target: {name: node}}");
-    var _ =
-        cluster
-            .client()
-            .create(Pod.TYPE.resource(), new ObjectKey("default", "a"), "binding", binding);
+    cluster.client().create(Pod.TYPE.resource(), new ObjectKey("default", "a"), "binding", binding);
 
     cluster.advance(Duration.ofSeconds(15));
 
@@ -238,7 +233,7 @@ class VolumeBinderTest {
 
   @Test
   void eachRetryRepeatsTheEvent() {
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: ''");
+    storage.createClaim("data", "1Gi", "storageClassName: ''");
 
     storage.cluster().advance(Duration.ofMinutes(1));
 

@@ -68,7 +68,7 @@ class VolumeProvisionerTest {
     storage.createClass("simulated", SimulatedVolumes.PROVISIONER, "reclaimPolicy: Delete");
     storage.cluster().registerKubelet("real");
 
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: simulated");
+    storage.createClaim("data", "1Gi", "storageClassName: simulated");
 
     storage.awaitEvent("data", "ProvisioningFailed", "this cluster runs none");
     assertThat(storage.cluster().list(VOLUMES)).isEmpty();
@@ -78,19 +78,17 @@ class VolumeProvisionerTest {
   void waitsForTheSchedulerToChooseANode() {
     storage.createClass(
         "late", SimulatedVolumes.PROVISIONER, "volumeBindingMode: WaitForFirstConsumer");
-    var _ =
-        storage
-            .cluster()
-            .create(NODES, "metadata: {name: one, labels: {kubernetes.io/hostname: host-1}}");
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: late");
+    storage
+        .cluster()
+        .create(NODES, "metadata: {name: one, labels: {kubernetes.io/hostname: host-1}}");
+    storage.createClaim("data", "1Gi", "storageClassName: late");
     storage.awaitEvent(
         "data", "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
-    var _ =
-        storage
-            .cluster()
-            .create(
-                Pod.TYPE.resource(),
-                """
+    storage
+        .cluster()
+        .create(
+            Pod.TYPE.resource(),
+            """
                 metadata: {name: web}
                 spec:
                   containers: [{name: main, image: none}]
@@ -109,10 +107,9 @@ class VolumeProvisionerTest {
                 .isEmpty());
     selectNode("one");
     storage.awaitEvent("data", "ProvisioningFailed", "only for hollow nodes");
-    var _ =
-        storage
-            .cluster()
-            .patch(NODES, "one", "", "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
+    storage
+        .cluster()
+        .patch(NODES, "one", "", "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
     selectNode("one");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     ObjectValue volume =
@@ -133,15 +130,13 @@ class VolumeProvisionerTest {
   }
 
   private static void selectNode(String name) {
-    var _ =
-        storage
-            .cluster()
-            .patch(
-                CLAIMS,
-                "data",
-                "",
-                "metadata: {annotations: {volume.kubernetes.io/selected-node: %s}}"
-                    .formatted(name));
+    storage
+        .cluster()
+        .patch(
+            CLAIMS,
+            "data",
+            "",
+            "metadata: {annotations: {volume.kubernetes.io/selected-node: %s}}".formatted(name));
   }
 
   @Test
@@ -155,16 +150,16 @@ class VolumeProvisionerTest {
         "ExternalProvisioning",
         "Waiting for a volume to be created either by the external provisioner 'csi.example.com'");
     assertThat(provisioner("data")).contains("csi.example.com");
-    var _ = storage.createClaim("migrated", "1Gi", "storageClassName: old");
+    storage.createClaim("migrated", "1Gi", "storageClassName: old");
     eventually(
         "the CSI driver is asked",
         () -> provisioner("migrated").equals(Optional.of("pd.csi.storage.gke.io")));
-    var _ = storage.createClaim("manual", "1Gi", "storageClassName: none");
+    storage.createClaim("manual", "1Gi", "storageClassName: none");
     storage.awaitEvent(
         "manual",
         "ProvisioningFailed",
         "no volume plugin matched name: kubernetes.io/no-provisioner");
-    var _ = storage.createClaim("lost", "1Gi", "storageClassName: missing");
+    storage.createClaim("lost", "1Gi", "storageClassName: missing");
     storage.awaitEvent(
         "lost", "ProvisioningFailed", "storageclass.storage.k8s.io \"missing\" not found");
 
@@ -182,15 +177,14 @@ class VolumeProvisionerTest {
 
   @Test
   void givesWaitingClaimsTheDefaultClass() {
-    var _ = storage.createClaim("data", "1Gi", "");
-    var _ = storage.createClaim("none", "1Gi", "storageClassName: ''");
+    storage.createClaim("data", "1Gi", "");
+    storage.createClaim("none", "1Gi", "storageClassName: ''");
     storage.awaitEvent("data", "FailedBinding", "no storage class is set");
-    var _ =
-        storage
-            .cluster()
-            .create(
-                CLASSES,
-                """
+    storage
+        .cluster()
+        .create(
+            CLASSES,
+            """
                 metadata:
                   name: standard
                   annotations: {storageclass.kubernetes.io/is-default-class: "true"}

@@ -46,18 +46,18 @@ class VolumeReclaimerTest {
   @Test
   void reportsLostVolumesAndRetainsReleasedOnes() {
     storage.createVolume("a", "1Gi", "");
-    var _ = storage.createClaim("loser", "1Gi", "volumeName: a");
+    storage.createClaim("loser", "1Gi", "volumeName: a");
     storage.awaitPhase(CLAIMS, "loser", "Bound");
     storage.cluster().delete(VOLUMES, "a", "");
     storage.awaitPhase(CLAIMS, "loser", "Lost");
     storage.awaitEvent("loser", "ClaimLost", "Data on the volume is lost!");
 
     storage.createVolume("b", "1Gi", "");
-    var _ = storage.createClaim("data", "1Gi", "volumeName: b");
+    storage.createClaim("data", "1Gi", "volumeName: b");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     storage.cluster().delete(CLAIMS, "data", "");
     storage.awaitPhase(VOLUMES, "b", "Released");
-    var _ = storage.createClaim("data", "1Gi", "storageClassName: ''");
+    storage.createClaim("data", "1Gi", "storageClassName: ''");
     storage
         .cluster()
         .remains(
@@ -65,14 +65,14 @@ class VolumeReclaimerTest {
             () ->
                 storage.phase(CLAIMS, "data").equals("Pending")
                     && storage.phase(VOLUMES, "b").equals("Released"));
-    var _ = storage.cluster().patch(VOLUMES, "b", "", "spec: {claimRef: null}");
+    storage.cluster().patch(VOLUMES, "b", "", "spec: {claimRef: null}");
     storage.awaitPhase(CLAIMS, "data", "Bound");
   }
 
   @Test
   void deletesVolumesByTheirPolicy() {
     storage.createVolume("a", "1Gi", "persistentVolumeReclaimPolicy: Delete");
-    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
+    storage.createClaim("data", "1Gi", "volumeName: a");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     storage.cluster().delete(CLAIMS, "data", "");
     storage.awaitPhase(VOLUMES, "a", "deleted");
@@ -95,7 +95,7 @@ class VolumeReclaimerTest {
   @Test
   void recyclesVolumesWithAPod() {
     storage.createVolume("a", "1Gi", "persistentVolumeReclaimPolicy: Recycle");
-    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
+    storage.createClaim("data", "1Gi", "volumeName: a");
     storage.awaitPhase(CLAIMS, "data", "Bound");
     storage.cluster().delete(CLAIMS, "data", "");
     eventually(
@@ -103,19 +103,17 @@ class VolumeReclaimerTest {
         () -> storage.cluster().find(Pod.TYPE.resource(), "recycler-for-a").isPresent());
     assertThat(storage.phase(VOLUMES, "a")).isEqualTo("Released");
     Pod recycler = Pod.of(storage.cluster().get(Pod.TYPE.resource(), "recycler-for-a"));
-    var _ =
-        storage
-            .cluster()
-            .create(
-                StorageCluster.EVENTS,
-                "{metadata: {name: pull}, involvedObject: {namespace: default, uid: %s}, message: no image}"
-                    .formatted(recycler.uid()));
+    storage
+        .cluster()
+        .create(
+            StorageCluster.EVENTS,
+            "{metadata: {name: pull}, involvedObject: {namespace: default, uid: %s}, message: no image}"
+                .formatted(recycler.uid()));
     storage.cluster().advance(RecyclerEvents.POLL_PERIOD);
     storage.awaitEvent("a", "RecyclerPod", "Recycler pod: no image");
-    var _ =
-        storage
-            .cluster()
-            .patch(Pod.TYPE.resource(), "recycler-for-a", "status", "status: {phase: Succeeded}");
+    storage
+        .cluster()
+        .patch(Pod.TYPE.resource(), "recycler-for-a", "status", "status: {phase: Succeeded}");
     storage.awaitPhase(VOLUMES, "a", "Available");
     assertThat(storage.cluster().get(VOLUMES, "a").at("spec", "claimRef", "uid")).isEmpty();
     storage.awaitEvent("a", "VolumeRecycled", "Volume recycled");
@@ -124,12 +122,11 @@ class VolumeReclaimerTest {
 
   /// Creates a volume of an in-tree provisioner whose claim no longer exists.
   private static void createOrphan(String provisioner, String source) {
-    var _ =
-        storage
-            .cluster()
-            .create(
-                VOLUMES,
-                """
+    storage
+        .cluster()
+        .create(
+            VOLUMES,
+            """
                 metadata:
                   name: old
                   annotations: {pv.kubernetes.io/provisioned-by: %s}
@@ -141,7 +138,7 @@ class VolumeReclaimerTest {
                   claimRef: {namespace: default, name: gone, uid: x}
                   %s
                 """
-                    .formatted(provisioner, source));
+                .formatted(provisioner, source));
   }
 
   @Test
@@ -153,16 +150,15 @@ class VolumeReclaimerTest {
         .contains("ebs.csi.aws.com");
     assertThat(AnyObject.of(volume).hasFinalizer(CsiMigration.IN_TREE_FINALIZER)).isFalse();
 
-    var _ = storage.createClaim("data", "1Gi", "");
-    var _ =
-        storage
-            .cluster()
-            .patch(
-                CLAIMS,
-                "data",
-                "",
-                "metadata: {annotations: {%s: kubernetes.io/gce-pd}}"
-                    .formatted(StorageFields.BETA_STORAGE_PROVISIONER));
+    storage.createClaim("data", "1Gi", "");
+    storage
+        .cluster()
+        .patch(
+            CLAIMS,
+            "data",
+            "",
+            "metadata: {annotations: {%s: kubernetes.io/gce-pd}}"
+                .formatted(StorageFields.BETA_STORAGE_PROVISIONER));
     eventually(
         "the claim names the driver",
         () ->
@@ -195,7 +191,7 @@ class VolumeReclaimerTest {
   }
 
   private static void patchVolume(String yaml) {
-    var _ = storage.cluster().patch(VOLUMES, "a", "", yaml);
+    storage.cluster().patch(VOLUMES, "a", "", yaml);
   }
 
   private static PersistentVolume volume() {
@@ -206,7 +202,7 @@ class VolumeReclaimerTest {
   void doesNotBindADeletedVolumeAgain() {
     storage.createVolume("a", "1Gi", "");
     patchVolume("metadata: {finalizers: [kubernetes.io/pv-protection]}");
-    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
+    storage.createClaim("data", "1Gi", "volumeName: a");
     storage.cluster().delete(VOLUMES, "a", "");
 
     patchVolume("spec: {claimRef: null}");
@@ -222,11 +218,10 @@ class VolumeReclaimerTest {
     TestCluster cluster = storage.cluster();
     GroupVersionResource pods = Pod.TYPE.resource();
     storage.createVolume("a", "1Gi", "persistentVolumeReclaimPolicy: Recycle");
-    var _ = storage.createClaim("data", "1Gi", "volumeName: a");
-    var _ =
-        cluster.create(
-            pods,
-            """
+    storage.createClaim("data", "1Gi", "volumeName: a");
+    cluster.create(
+        pods,
+        """
             metadata: {name: user}
             spec:
               nodeName: node
@@ -239,6 +234,6 @@ class VolumeReclaimerTest {
     cluster.delete(pods, "user", "gracePeriodSeconds: 60");
 
     assertThat(cluster.find(pods, "recycler-for-a")).isPresent();
-    var _ = cluster.patch(pods, "recycler-for-a", "status", "status: {phase: Succeeded}");
+    cluster.patch(pods, "recycler-for-a", "status", "status: {phase: Succeeded}");
   }
 }

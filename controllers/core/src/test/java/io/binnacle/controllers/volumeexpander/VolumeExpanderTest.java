@@ -36,10 +36,9 @@ class VolumeExpanderTest {
                 TestCluster.parse("simulated-volumes: true"),
                 "persistentvolume-expander-controller",
                 ObjectValue.empty()));
-    var _ =
-        cluster.create(
-            CLASSES,
-            """
+    cluster.create(
+        CLASSES,
+        """
             metadata: {name: simulated}
             provisioner: binnacle.io/simulated
             allowVolumeExpansion: true
@@ -52,24 +51,23 @@ class VolumeExpanderTest {
   }
 
   private static void createBoundClaim(String name, String spec) {
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata: {name: %s}
             spec:
               accessModes: [ReadWriteOnce]
               resources: {requests: {storage: 1Gi}}
               %s
             """
-                .formatted(name, spec));
+            .formatted(name, spec));
     eventually(
         "the claim is bound",
         () -> cluster.get(CLAIMS, name).text("status", "phase").equals(Optional.of("Bound")));
   }
 
   private static void grow(String claim) {
-    var _ = cluster.patch(CLAIMS, claim, "", "spec: {resources: {requests: {storage: 3Gi}}}");
+    cluster.patch(CLAIMS, claim, "", "spec: {resources: {requests: {storage: 3Gi}}}");
   }
 
   @Test
@@ -94,10 +92,9 @@ class VolumeExpanderTest {
           {"new", "csi: {driver: csi.example.com, volumeHandle: a}"},
           {"old", "gcePersistentDisk: {pdName: a}"}
         }) {
-      var _ =
-          cluster.create(
-              VOLUMES,
-              """
+      cluster.create(
+          VOLUMES,
+          """
               metadata: {name: %s}
               spec:
                 accessModes: [ReadWriteOnce]
@@ -105,7 +102,7 @@ class VolumeExpanderTest {
                 storageClassName: simulated
                 %s
               """
-                  .formatted(kind[0], kind[1]));
+              .formatted(kind[0], kind[1]));
       createBoundClaim(kind[0], "storageClassName: simulated\n  volumeName: " + kind[0]);
       grow(kind[0]);
     }

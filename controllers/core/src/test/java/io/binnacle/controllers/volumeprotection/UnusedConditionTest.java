@@ -39,15 +39,14 @@ class UnusedConditionTest {
             .features(Map.of("PersistentVolumeClaimUnusedSinceTime", gate));
     try (TestCluster cluster =
         TestCluster.start(directory, features, "persistentvolumeclaim-protection-controller")) {
-      var _ =
-          cluster.create(
-              CLAIMS,
-              """
+      cluster.create(
+          CLAIMS,
+          """
               metadata: {name: data}
               spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
               """);
       assertThat(reason(cluster)).isEqualTo(pending);
-      var _ = cluster.patch(CLAIMS, "data", "status", "status: {phase: Bound}");
+      cluster.patch(CLAIMS, "data", "status", "status: {phase: Bound}");
       assertThat(reason(cluster)).isEqualTo(unused);
 
       createUser(cluster, "first");
@@ -55,22 +54,21 @@ class UnusedConditionTest {
       assertThat(reason(cluster)).isEqualTo(used);
       cluster.delete(PODS, "first", "");
       assertThat(reason(cluster)).isEqualTo(used);
-      var _ = cluster.patch(PODS, "second", "status", "status: {phase: Succeeded}");
+      cluster.patch(PODS, "second", "status", "status: {phase: Succeeded}");
       assertThat(reason(cluster)).isEqualTo(unused);
     }
   }
 
   private static void createUser(TestCluster cluster, String name) {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: %s}
             spec:
               containers: [{name: main, image: none}]
               volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
             """
-                .formatted(name));
+            .formatted(name));
   }
 
   private static String reason(TestCluster cluster) {

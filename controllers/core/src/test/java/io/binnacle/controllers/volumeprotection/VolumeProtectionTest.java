@@ -47,32 +47,30 @@ class VolumeProtectionTest {
   }
 
   private static void createClaim(String name, String spec) {
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata: {name: %s}
             spec:
               accessModes: [ReadWriteOnce]
               resources: {requests: {storage: 1Gi}}
               %s
             """
-                .formatted(name, spec));
+            .formatted(name, spec));
     awaitProtection(CLAIMS, ProtectedResource.CLAIMS, name);
   }
 
   private static void createPod(String name, String claim, String spec) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec:
               containers: [{name: main, image: none}]
               volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
               %s
             """
-                .formatted(name, claim, spec));
+            .formatted(name, claim, spec));
   }
 
   private static boolean exists(GroupVersionResource resource, String name) throws Exception {
@@ -88,7 +86,7 @@ class VolumeProtectionTest {
           cluster.delete(CLAIMS, "used", "");
         });
     cluster.remains("the claim is kept", () -> exists(CLAIMS, "used"));
-    var _ = cluster.patch(Pod.TYPE.resource(), "running", "status", "status: {phase: Succeeded}");
+    cluster.patch(Pod.TYPE.resource(), "running", "status", "status: {phase: Succeeded}");
     cluster.remains("the pod still has the claim", () -> exists(CLAIMS, "used"));
     cluster.delete(Pod.TYPE.resource(), "running", "gracePeriodSeconds: 0");
     eventually("the claim is deleted with the pod", () -> !exists(CLAIMS, "used"));
@@ -120,27 +118,24 @@ class VolumeProtectionTest {
 
   @Test
   void keepsVolumesWhileTheyAreBound() {
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: pv}
             spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/a}}
             """);
     awaitProtection(VOLUMES, ProtectedResource.VOLUMES, "pv");
-    var _ = cluster.patch(VOLUMES, "pv", "status", "status: {phase: Bound}");
+    cluster.patch(VOLUMES, "pv", "status", "status: {phase: Bound}");
     cluster.delete(VOLUMES, "pv", "");
     cluster.remains("the volume is kept", () -> exists(VOLUMES, "pv"));
-    var _ = cluster.patch(VOLUMES, "pv", "status", "status: {phase: Released}");
+    cluster.patch(VOLUMES, "pv", "status", "status: {phase: Released}");
     eventually("it is deleted", () -> !exists(VOLUMES, "pv"));
   }
 
   @Test
   void keepsAttributesClassesWhileClaimsHaveThem() {
-    var _ =
-        cluster.create(
-            CLASSES,
-            "{metadata: {name: gold}, driverName: csi.example.com, parameters: {iops: '9'}}");
+    cluster.create(
+        CLASSES, "{metadata: {name: gold}, driverName: csi.example.com, parameters: {iops: '9'}}");
     awaitProtection(
         VolumeAttributesClass.TYPE.resource(), ProtectedResource.ATTRIBUTES_CLASSES, "gold");
     createClaim("rich", "volumeAttributesClassName: gold");

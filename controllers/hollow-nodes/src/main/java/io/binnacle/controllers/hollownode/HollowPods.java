@@ -197,7 +197,7 @@ final class HollowPods {
   }
 
   private void forget(ObjectKey pod) {
-    var _ = waiting.set(pod, Set.of());
+    waiting.set(pod, Set.of());
     events.forget(pod);
     objects.forget(pod);
     cluster.processes().forget(pod);

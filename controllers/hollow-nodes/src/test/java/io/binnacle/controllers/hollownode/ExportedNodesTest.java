@@ -23,10 +23,9 @@ class ExportedNodesTest {
       eventually(
           "the default node exists",
           () -> cluster.find(Node.TYPE.resource(), "hollow-0").isPresent());
-      var _ =
-          cluster.create(
-              Node.TYPE.resource(),
-              """
+      cluster.create(
+          Node.TYPE.resource(),
+          """
               metadata:
                 name: hollow-2
                 annotations: {binnacle.io/hollow: "true", binnacle.io/exported: "true"}

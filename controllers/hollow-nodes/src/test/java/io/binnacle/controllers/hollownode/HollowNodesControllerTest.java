@@ -51,14 +51,13 @@ class HollowNodesControllerTest {
   }
 
   private static void createPod(String name, String metadata, String spec) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, %s}
             spec: {nodeName: hollow-0, containers: [{name: main, image: nginx}], %s}
             """
-                .formatted(name, metadata, spec));
+            .formatted(name, metadata, spec));
   }
 
   private static String phase(String pod) {
@@ -191,10 +190,9 @@ class HollowNodesControllerTest {
   void theNumberOfNodesIsKept() {
     String uid = AnyObject.of(cluster.get(Node.TYPE.resource(), "hollow-1")).uid();
     cluster.delete(Node.TYPE.resource(), "hollow-1", "");
-    var _ =
-        cluster.create(
-            Node.TYPE.resource(),
-            "metadata: {name: hollow-2, annotations: {binnacle.io/hollow: 'true'}}");
+    cluster.create(
+        Node.TYPE.resource(),
+        "metadata: {name: hollow-2, annotations: {binnacle.io/hollow: 'true'}}");
     eventually(
         "the deleted node is back",
         () ->
@@ -209,21 +207,19 @@ class HollowNodesControllerTest {
 
   @Test
   void aPodOfANodeThatJoinsStartsToLive() {
-    var _ = cluster.create(Node.TYPE.resource(), "metadata: {name: joining}");
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(Node.TYPE.resource(), "metadata: {name: joining}");
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: early}
             spec: {nodeName: joining, containers: [{name: main, image: nginx}]}
             """);
     cluster.remains("nobody runs the pod", () -> phase("early").equals("Pending"));
-    var _ =
-        cluster.patch(
-            Node.TYPE.resource(),
-            "joining",
-            "",
-            "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
+    cluster.patch(
+        Node.TYPE.resource(),
+        "joining",
+        "",
+        "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
     eventually("the pod runs", () -> phase("early").equals("Running"));
     eventually(
         "the node is ready",

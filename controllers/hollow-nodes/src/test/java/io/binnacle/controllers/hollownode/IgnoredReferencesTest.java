@@ -39,10 +39,9 @@ class IgnoredReferencesTest {
 
   /// Returns the warnings of a pod that has become ready.
   private static List<String> warningsOf(String name, String annotations) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, annotations: {%s}}
             spec:
               nodeName: hollow-0
@@ -55,9 +54,9 @@ class IgnoredReferencesTest {
               - {name: key, secret: {secretName: key}}
               - {name: trust, projected: {sources: [{clusterTrustBundle: {name: ca, path: ca}}]}}
             """
-                .formatted(name, annotations));
+            .formatted(name, annotations));
     eventually("it is ready", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), name))));
-    var _ = cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {labels: {reconciled: again}}");
+    cluster.patch(Pod.TYPE.resource(), name, "", "metadata: {labels: {reconciled: again}}");
     return cluster.list(Event.TYPE.resource()).stream()
         .map(Event::of)
         .filter(

@@ -45,8 +45,8 @@ class MissingReferencesTest {
             directory,
             Map.of("hollow-nodes", TestCluster.parse("{count: 1, require-references: true}")));
     eventually("the node exists", () -> cluster.list(Node.TYPE.resource()).size() == 1);
-    var _ = cluster.create(CONFIG_MAPS, "{metadata: {name: cm}, binaryData: {bin: eA==}}");
-    var _ = cluster.create(SECRETS, "metadata: {name: s}");
+    cluster.create(CONFIG_MAPS, "{metadata: {name: cm}, binaryData: {bin: eA==}}");
+    cluster.create(SECRETS, "metadata: {name: s}");
   }
 
   @AfterAll
@@ -55,14 +55,13 @@ class MissingReferencesTest {
   }
 
   private static void createPod(String metadata, String container, String spec) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec: {nodeName: hollow-0, containers: [{name: main, image: 'app:1', %s}], %s}
             """
-                .formatted(metadata, container, spec));
+            .formatted(metadata, container, spec));
   }
 
   private static ObjectValue pod(String name) {
@@ -146,7 +145,7 @@ class MissingReferencesTest {
   @Test
   void aPodThatMultipliesAConfigMapFailsAlone() {
     String keys = IntStream.range(0, 5000).mapToObj("k%d: ''"::formatted).collect(joining(", "));
-    var _ = cluster.create(CONFIG_MAPS, "{metadata: {name: keys}, data: {" + keys + "}}");
+    cluster.create(CONFIG_MAPS, "{metadata: {name: keys}, data: {" + keys + "}}");
     String sources = String.join(", ", Collections.nCopies(100, "{configMap: {name: keys}}"));
     String imported = "envFrom: [{prefix: %s, configMapRef: {name: keys}}]";
 
@@ -178,23 +177,22 @@ class MissingReferencesTest {
         MOUNT,
         "volumes: [{name: v, secret: {secretName: late}}], initContainers: [{name: init, image:"
             + " 'app:1', env: [{name: A, valueFrom: {configMapKeyRef: {name: late, key: k}}}]}]");
-    var _ = awaitWaiting("late", "PodInitializing");
-    var _ = cluster.create(CONFIG_MAPS, "metadata: {name: late}");
-    var _ = cluster.create(SECRETS, "metadata: {name: late}");
+    awaitWaiting("late", "PodInitializing");
+    cluster.create(CONFIG_MAPS, "metadata: {name: late}");
+    cluster.create(SECRETS, "metadata: {name: late}");
     assertThat(awaitWaiting("late", "CreateContainerConfigError")).startsWith("couldn't find key");
-    var _ = cluster.patch(CONFIG_MAPS, "late", "", "data: {k: v}");
+    cluster.patch(CONFIG_MAPS, "late", "", "data: {k: v}");
     awaitReady("late");
 
     cluster.delete(SECRETS, "late", "");
     cluster.delete(CONFIG_MAPS, "late", "");
-    var _ =
-        cluster.patch(Pod.TYPE.resource(), "late", "", "metadata: {labels: {reconciled: again}}");
+    cluster.patch(Pod.TYPE.resource(), "late", "", "metadata: {labels: {reconciled: again}}");
     cluster.remains("the pod is ready", () -> Pods.isReady(Pod.of(pod("late"))));
   }
 
   @Test
   void aRestartNeedsTheObjectsAgain() {
-    var _ = cluster.create(SECRETS, "metadata: {name: gone}");
+    cluster.create(SECRETS, "metadata: {name: gone}");
     createPod(
         "restart, annotations: {binnacle.io/duration: 5s}",
         "envFrom: [{secretRef: {name: gone}}]",
@@ -209,9 +207,9 @@ class MissingReferencesTest {
   @Test
   void anAnnotationStartsAWaitingPod() {
     createPod("anyway", "envFrom: [{secretRef: {name: none}}]", "");
-    var _ = awaitWaiting("anyway", "CreateContainerConfigError");
+    awaitWaiting("anyway", "CreateContainerConfigError");
     String optOut = "metadata: {annotations: {binnacle.io/require-references: 'false'}}";
-    var _ = cluster.patch(Pod.TYPE.resource(), "anyway", "", optOut);
+    cluster.patch(Pod.TYPE.resource(), "anyway", "", optOut);
     awaitReady("anyway");
   }
 
@@ -220,7 +218,7 @@ class MissingReferencesTest {
     createPod("healthy, annotations: {binnacle.io/termination-delay: 5s}", "", "");
     awaitReady("healthy");
     cluster.delete(Pod.TYPE.resource(), "healthy", "");
-    var _ = awaitEvent("healthy", "Normal Killing");
+    awaitEvent("healthy", "Normal Killing");
     cluster.advance(Duration.ofSeconds(6));
     eventually("it is gone", () -> cluster.find(Pod.TYPE.resource(), "healthy").isEmpty());
     assertThat(events("healthy"))

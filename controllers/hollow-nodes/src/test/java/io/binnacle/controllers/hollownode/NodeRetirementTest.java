@@ -33,29 +33,27 @@ class NodeRetirementTest {
         """
             .formatted(name, runtime);
     byte[] node = JsonWriter.write(TestCluster.parse(yaml));
-    var _ =
-        cluster.handle(
-            RawRequest.loopback(
-                "POST",
-                "/api/v1/nodes",
-                Query.parse("fieldManager=" + manager),
-                "application/json",
-                () -> node));
+    cluster.handle(
+        RawRequest.loopback(
+            "POST",
+            "/api/v1/nodes",
+            Query.parse("fieldManager=" + manager),
+            "application/json",
+            () -> node));
     eventually(name + " exists", () -> cluster.find(Node.TYPE.resource(), name).isPresent());
   }
 
   private static void createPod(TestCluster cluster, String name) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s}
             spec:
               nodeName: hollow-0
               tolerations: [{operator: Exists}]
               containers: [{name: main, image: nginx}]
             """
-                .formatted(name));
+            .formatted(name));
   }
 
   private static void awaitEvent(TestCluster cluster, String object, String reason) {
@@ -104,14 +102,13 @@ class NodeRetirementTest {
           .isEqualTo("Pending");
 
       // As after a restart, only the node is reconciled: the pod looks settled.
-      var _ =
-          cluster
-              .client()
-              .update(
-                  Pod.TYPE.resource(),
-                  "status",
-                  cluster.get(Pod.TYPE.resource(), "new").with("status", running));
-      var _ = cluster.patch(Node.TYPE.resource(), "hollow-0", "", "metadata: {labels: {a: b}}");
+      cluster
+          .client()
+          .update(
+              Pod.TYPE.resource(),
+              "status",
+              cluster.get(Pod.TYPE.resource(), "new").with("status", running));
+      cluster.patch(Node.TYPE.resource(), "hollow-0", "", "metadata: {labels: {a: b}}");
       eventually("it is gone too", () -> cluster.find(Pod.TYPE.resource(), "new").isEmpty());
 
       cluster.delete(Node.TYPE.resource(), "hollow-0", "");
@@ -126,10 +123,9 @@ class NodeRetirementTest {
         new GroupVersionResource("networking.k8s.io", "v1", "ingresses");
     try (TestCluster cluster = TestCluster.start(directory, "hollow-ingress-controller")) {
       createNode(cluster, "real", "kubelet", "containerd://2.1.0");
-      var _ =
-          cluster.create(
-              ingresses,
-              "{metadata: {name: web}, spec: {defaultBackend: {service: {name: a, port: {name: b}}}}}");
+      cluster.create(
+          ingresses,
+          "{metadata: {name: web}, spec: {defaultBackend: {service: {name: a, port: {name: b}}}}}");
       TestCluster.Call<Boolean> waits =
           () -> cluster.get(ingresses, "web").items("status", "loadBalancer", "ingress").isEmpty();
       cluster.remains("it has no address", waits);

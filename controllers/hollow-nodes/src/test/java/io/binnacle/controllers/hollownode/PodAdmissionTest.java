@@ -109,10 +109,9 @@ class PodAdmissionTest {
   void aRejectedPodHasFailed(@TempDir Path directory) throws Exception {
     try (TestCluster cluster =
         TestCluster.start(directory, Map.of("hollow-nodes", TestCluster.parse("{count: 1}")))) {
-      var _ =
-          cluster.create(
-              Pod.TYPE.resource(),
-              """
+      cluster.create(
+          Pod.TYPE.resource(),
+          """
               metadata: {name: foreign}
               spec: {nodeName: hollow-0, os: {name: windows}, containers: [{name: a, image: b}]}
               """);

@@ -36,13 +36,13 @@ class PodEventRecorderTest {
   @Test
   void aFloodOfStartsIsLimitedAndLeavesRoomForWarnings() {
     for (int i = 0; i < PodEventRecorder.BURST; i++) {
-      var _ = record(STARTED, START);
+      record(STARTED, START);
     }
     assertThat(reasons).hasSize(PodEventRecorder.BURST / 3 * 3).endsWith("Started");
 
     reasons.clear();
-    var _ = record(WAITING, START);
-    var _ = record(STARTED, START.plus(PodEventRecorder.INTERVAL.multipliedBy(3)));
+    record(WAITING, START);
+    record(STARTED, START.plus(PodEventRecorder.INTERVAL.multipliedBy(3)));
     assertThat(reasons).containsExactly("FailedMount", "Pulled", "Created", "Started");
   }
 
@@ -52,7 +52,7 @@ class PodEventRecorderTest {
     assertThat(repetition).isBefore(START.plusSeconds(3600));
     assertThat(record(WAITING, repetition.minusSeconds(1))).contains(repetition);
     assertThat(reasons).containsExactly("FailedMount");
-    var _ = record(WAITING, repetition);
+    record(WAITING, repetition);
     assertThat(reasons).containsExactly("FailedMount", "FailedMount");
   }
 }

@@ -45,10 +45,9 @@ class ResizeTest {
   }
 
   private static void run(String name, String spec) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            "{metadata: {name: %s}, spec: {nodeName: hollow-0, %s}}".formatted(name, spec));
+    cluster.create(
+        Pod.TYPE.resource(),
+        "{metadata: {name: %s}, spec: {nodeName: hollow-0, %s}}".formatted(name, spec));
     eventually(name + " is ready", () -> Pods.isReady(Pod.of(pod(name))));
   }
 
@@ -58,7 +57,7 @@ class ResizeTest {
   }
 
   private static void resize(String name, String spec) {
-    var _ = cluster.patch(Pod.TYPE.resource(), name, "resize", "spec: {" + spec + "}");
+    cluster.patch(Pod.TYPE.resource(), name, "resize", "spec: {" + spec + "}");
     long generation = Pod.of(pod(name)).metadata().generation();
     eventually(
         "the node has seen it",

@@ -50,14 +50,13 @@ class StoppingPodsTest {
   }
 
   private static void run(TestCluster cluster, String name) {
-    var _ =
-        cluster.create(
-            PODS,
-            """
+    cluster.create(
+        PODS,
+        """
             metadata: {name: %s}
             spec: {nodeName: hollow-0, containers: [{name: main, image: nginx}]}
             """
-                .formatted(name));
+            .formatted(name));
     eventually(name + " is ready", () -> Pods.isReady(Pod.of(cluster.get(PODS, name))));
   }
 

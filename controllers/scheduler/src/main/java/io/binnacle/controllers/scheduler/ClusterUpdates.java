@@ -180,7 +180,7 @@ final class ClusterUpdates {
   void assign(QueuedPod queued, String node) {
     PodInfo pod = queued.pod();
     if (pod.nominatedNode().equals(node)) {
-      var _ = cluster.nominations().remove(pod.uid());
+      cluster.nominations().remove(pod.uid());
     } else {
       endNomination(pod.uid());
     }
@@ -210,7 +210,7 @@ final class ClusterUpdates {
     Optional<PodInfo> before = cluster.pod(pod.uid()).filter(_ -> wasAssigned);
     queue.remove(pod.uid());
     binding.remove(pod.uid());
-    var _ = cluster.nominations().remove(pod.uid());
+    cluster.nominations().remove(pod.uid());
     cluster.put(pod);
     if (!wasAssigned) {
       cluster.groups().keyOf(pod.uid()).ifPresent(this::retryIncompleteGroup);

@@ -173,7 +173,7 @@ final class PodGroupScheduler {
     } finally {
       if (!isDecided) {
         for (QueuedPod queued : pods) {
-          var _ = queue.addFailed(nominate(queued, ""), clock.instant());
+          queue.addFailed(nominate(queued, ""), clock.instant());
         }
       }
     }

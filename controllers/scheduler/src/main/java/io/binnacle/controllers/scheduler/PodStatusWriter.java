@@ -134,7 +134,7 @@ final class PodStatusWriter {
   }
 
   private static void patch(PodInfo pod, ObjectValue status, TypedClient client) throws ApiFailure {
-    var _ = tryPatch(pod, "uid", status, client);
+    tryPatch(pod, "uid", status, client);
   }
 
   /// @param precondition the key in `metadata` whose value must be unchanged

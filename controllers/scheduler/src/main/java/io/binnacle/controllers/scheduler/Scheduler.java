@@ -342,7 +342,7 @@ final class Scheduler {
   private boolean withdraw(PodInfo victim) {
     Optional<Step.Bind> step = suspended.remove(victim.uid());
     if (step.isPresent()) {
-      var _ = releaseAndRetry(step.get());
+      releaseAndRetry(step.get());
     }
     return step.isPresent();
   }

@@ -155,7 +155,7 @@ final class SchedulerController implements TypedController, Lifecycle {
     keys.addAll(
         after.filter(pod -> pod.spec().nodeName().isEmpty()).isPresent() ? List.of(key) : wakeUps);
     for (ObjectKey other : resumed) {
-      var _ = changed(ObjectChange.ofPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
+      changed(ObjectChange.ofPod(Optional.empty(), pods.get(other)), /* isLarge= */ true);
     }
     return keys;
   }

@@ -70,11 +70,10 @@ class DevicesTest {
         TestCluster.start(directory, KubernetesRelease.of("1.37").defaults(), "scheduler")) {
       SchedulingCluster scheduling = withDevices(cluster);
       GroupVersionResource rules = DeviceTaintRule.TYPE.resource();
-      var _ =
-          cluster.create(
-              rules,
-              "{metadata: {name: all}, spec: {deviceSelector: {}, taint: {key: a, effect:"
-                  + " NoSchedule}}}");
+      cluster.create(
+          rules,
+          "{metadata: {name: all}, spec: {deviceSelector: {}, taint: {key: a, effect:"
+              + " NoSchedule}}}");
       createClaim(cluster, "one", "true");
       scheduling.createPod("first", "2", claim("one"));
       scheduling.awaitMessage(
@@ -84,7 +83,7 @@ class DevicesTest {
       cluster.delete(rules, "all", "");
       scheduling.awaitNode("first", "b");
 
-      var _ = cluster.create(PriorityClass.TYPE.resource(), "{metadata: {name: high}, value: 10}");
+      cluster.create(PriorityClass.TYPE.resource(), "{metadata: {name: high}, value: 10}");
       scheduling.createPod(
           "urgent",
           "2",
@@ -109,10 +108,9 @@ class DevicesTest {
             "scheduler",
             "resourceclaim-controller")) {
       SchedulingCluster scheduling = withDevices(cluster);
-      var _ =
-          cluster.create(
-              ResourceClaimTemplate.TYPE.resource(),
-              """
+      cluster.create(
+          ResourceClaimTemplate.TYPE.resource(),
+          """
               metadata: {name: any}
               spec:
                 spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
@@ -142,10 +140,9 @@ class DevicesTest {
       for (int i = 0; i < 6; i++) {
         scheduling.awaitNode("user-" + i, "b");
       }
-      var _ =
-          cluster.create(
-              new GroupVersionResource(GROUP, "v1", "resourceclaimtemplates"),
-              """
+      cluster.create(
+          new GroupVersionResource(GROUP, "v1", "resourceclaimtemplates"),
+          """
               metadata: {name: any}
               spec:
                 spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
@@ -197,10 +194,9 @@ class DevicesTest {
 
   private static void awaitPodWithUnattachedDevice(
       TestCluster cluster, SchedulingCluster scheduling) {
-    var _ =
-        cluster.create(
-            SLICES,
-            """
+    cluster.create(
+        SLICES,
+        """
             metadata: {name: fabric}
             spec:
               driver: gpu.example.com
@@ -219,12 +215,11 @@ class DevicesTest {
   }
 
   private static void setDeviceCondition(TestCluster cluster, String type) {
-    var _ =
-        cluster.patch(
-            CLAIMS,
-            "far",
-            "status",
-            """
+    cluster.patch(
+        CLAIMS,
+        "far",
+        "status",
+        """
             status:
               devices:
               - driver: gpu.example.com
@@ -234,7 +229,7 @@ class DevicesTest {
                 - {type: %s, status: "True", reason: Test, message: text,
                    lastTransitionTime: "2026-01-01T00:00:00Z"}
             """
-                .formatted(type));
+            .formatted(type));
   }
 
   @Test
@@ -242,10 +237,9 @@ class DevicesTest {
     try (TestCluster cluster = TestCluster.start(directory, "scheduler")) {
       SchedulingCluster scheduling = withDevices(cluster);
       scheduling.createPod("plain", "1, example.com/gpu: 1}, limits: {example.com/gpu: 1", "");
-      var _ =
-          cluster.create(
-              CLAIMS,
-              """
+      cluster.create(
+          CLAIMS,
+          """
               metadata:
                 name: leftover
                 annotations: {resource.kubernetes.io/extended-resource-claim: "true"}
@@ -253,8 +247,8 @@ class DevicesTest {
                 ownerReferences: [{apiVersion: v1, kind: Pod, name: plain, uid: %s, controller: true}]
               spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
               """
-                  .formatted(AnyObject.of(scheduling.pod("plain")).uid()));
-      var _ = cluster.patch(CLASSES, "gpu", "", "spec: {extendedResourceName: example.com/gpu}");
+              .formatted(AnyObject.of(scheduling.pod("plain")).uid()));
+      cluster.patch(CLASSES, "gpu", "", "spec: {extendedResourceName: example.com/gpu}");
       scheduling.awaitNode("plain", "b");
       String name =
           scheduling
@@ -267,12 +261,11 @@ class DevicesTest {
           .isPresent();
 
       createClaim(cluster, "moved", "true");
-      var _ =
-          cluster.patch(
-              CLAIMS,
-              "moved",
-              "status",
-              """
+      cluster.patch(
+          CLAIMS,
+          "moved",
+          "status",
+          """
               status:
                 allocation:
                   devices: {results: [{request: gpu, driver: gpu.example.com, pool: x, device: x}]}
@@ -402,17 +395,15 @@ class DevicesTest {
     SchedulingCluster scheduling = new SchedulingCluster(cluster);
     scheduling.createNode("a", "", "");
     scheduling.createNode("b", "", "");
-    var _ =
-        cluster.create(
-            CLASSES,
-            """
+    cluster.create(
+        CLASSES,
+        """
             metadata: {name: gpu}
             spec: {selectors: [{cel: {expression: 'device.driver == "gpu.example.com"'}}]}
             """);
-    var _ =
-        cluster.create(
-            SLICES,
-            """
+    cluster.create(
+        SLICES,
+        """
             metadata: {name: gpus-of-b}
             spec:
               driver: gpu.example.com
@@ -426,10 +417,9 @@ class DevicesTest {
   }
 
   private static void createClaim(TestCluster cluster, String name, String expression) {
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata: {name: %s}
             spec:
               devices:
@@ -437,7 +427,7 @@ class DevicesTest {
                 - name: gpu
                   exactly: {deviceClassName: gpu, selectors: [{cel: {expression: "%s"}}]}
             """
-                .formatted(name, expression));
+            .formatted(name, expression));
   }
 
   private static String claim(String name) {

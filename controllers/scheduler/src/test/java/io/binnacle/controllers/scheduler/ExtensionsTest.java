@@ -59,10 +59,9 @@ class ExtensionsTest {
             Map.of("scheduler", ObjectValue.of("config", Value.of(file.toString()))),
             ExclusiveAppPlugin.class);
     scheduling = new SchedulingCluster(cluster);
-    var _ =
-        cluster.create(
-            new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"),
-            "{metadata: {name: high}, value: 1000}");
+    cluster.create(
+        new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"),
+        "{metadata: {name: high}, value: 1000}");
   }
 
   @AfterAll
@@ -122,13 +121,12 @@ class ExtensionsTest {
             + " are available: 2 No preemption victims found for incoming pod.");
 
     extender.reset();
-    var _ =
-        cluster.patch(SchedulingCluster.NODES, "a", "status", "status: {nodeInfo: {bootID: x}}");
+    cluster.patch(SchedulingCluster.NODES, "a", "status", "status: {nodeInfo: {bootID: x}}");
     assertThat(scheduling.nodeOf("first")).isEmpty();
     assertThat(extender.lastRequest("filter")).isEmpty();
 
     extender.respond("filter", "{'FailedNodes':{'a':'busy','b':'busy'}}");
-    var _ = cluster.patch(Pod.TYPE.resource(), "first", "", "metadata: {annotations: {a: b}}");
+    cluster.patch(Pod.TYPE.resource(), "first", "", "metadata: {annotations: {a: b}}");
     eventually("its own change retries it", () -> message("first").contains("2 busy"));
 
     extender.respond("filter", "{'NodeNames':['b']}");
@@ -205,13 +203,13 @@ class ExtensionsTest {
     scheduling.createPod("next", "100m", OWN);
     eventually("it is rejected", () -> message("next").contains("available: 2 were taken."));
 
-    var _ = cluster.patch(Pod.TYPE.resource(), "solo", "", "metadata: {annotations: {shared: ok}}");
+    cluster.patch(Pod.TYPE.resource(), "solo", "", "metadata: {annotations: {shared: ok}}");
     scheduling.awaitNode("next", "b");
   }
 
   @Test
   void aChangeOfAResourceThatAPluginWatchesRetriesItsPods() {
-    var _ = cluster.create(ExclusiveAppPlugin.CONFIG_MAPS, "metadata: {name: freeze}");
+    cluster.create(ExclusiveAppPlugin.CONFIG_MAPS, "metadata: {name: freeze}");
     scheduling.createPod("web", "100m", OWN);
     eventually("it is rejected", () -> message("web").contains("2 were frozen"));
     cluster.delete(ExclusiveAppPlugin.CONFIG_MAPS, "freeze", "");

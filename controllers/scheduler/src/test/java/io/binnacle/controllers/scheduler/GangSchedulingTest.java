@@ -64,7 +64,7 @@ class GangSchedulingTest {
             .resolve(KubernetesRelease.of("1.37"), _ -> {});
     cluster = TestCluster.start(directory, features, "scheduler", "podgroup-protection-controller");
     scheduling = new SchedulingCluster(cluster);
-    var _ = cluster.create(PriorityClass.TYPE.resource(), "{metadata: {name: high}, value: 100}");
+    cluster.create(PriorityClass.TYPE.resource(), "{metadata: {name: high}, value: 100}");
   }
 
   @AfterAll
@@ -137,7 +137,7 @@ class GangSchedulingTest {
     createGang("g", 3, "");
     createPods("g", 0, 3, "");
 
-    var _ = cluster.patch(GROUPS, "g", "", "spec: {schedulingPolicy: {gang: {minCount: 2}}}");
+    cluster.patch(GROUPS, "g", "", "spec: {schedulingPolicy: {gang: {minCount: 2}}}");
 
     awaitCondition("g", "Scheduled", "");
     scheduling.awaitMessage("g-2", "0/2 nodes are available: 2 Insufficient cpu.");
@@ -256,11 +256,10 @@ class GangSchedulingTest {
   @Test
   void thePodsOfAGangShareTheAllocationOfAClaim() {
     createNodes("a", "b");
-    var _ = cluster.create(DeviceClass.TYPE.resource(), "{metadata: {name: gpu}, spec: {}}");
-    var _ =
-        cluster.create(
-            ResourceSlice.TYPE.resource(),
-            """
+    cluster.create(DeviceClass.TYPE.resource(), "{metadata: {name: gpu}, spec: {}}");
+    cluster.create(
+        ResourceSlice.TYPE.resource(),
+        """
             metadata: {name: b}
             spec:
               driver: example.com
@@ -268,10 +267,9 @@ class GangSchedulingTest {
               pool: {name: b, generation: 1, resourceSliceCount: 1}
               devices: [{name: only}]
             """);
-    var _ =
-        cluster.create(
-            ResourceClaim.TYPE.resource(),
-            """
+    cluster.create(
+        ResourceClaim.TYPE.resource(),
+        """
             metadata: {name: shared}
             spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}
             """);
@@ -293,17 +291,15 @@ class GangSchedulingTest {
   @Test
   void theOtherPodsReportThatAPluginHasFailedForOne() {
     createNodes("c", "d");
-    var _ =
-        cluster.create(
-            DeviceClass.TYPE.resource(),
-            """
+    cluster.create(
+        DeviceClass.TYPE.resource(),
+        """
             metadata: {name: broken}
             spec: {selectors: [{cel: {expression: 'device.attributes["a"].missing'}}]}
             """);
-    var _ =
-        cluster.create(
-            ResourceSlice.TYPE.resource(),
-            """
+    cluster.create(
+        ResourceSlice.TYPE.resource(),
+        """
             metadata: {name: d}
             spec:
               driver: example.com
@@ -311,10 +307,9 @@ class GangSchedulingTest {
               pool: {name: d, generation: 1, resourceSliceCount: 1}
               devices: [{name: only}]
             """);
-    var _ =
-        cluster.create(
-            ResourceClaim.TYPE.resource(),
-            """
+    cluster.create(
+        ResourceClaim.TYPE.resource(),
+        """
             metadata: {name: broken}
             spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: broken}}]}}
             """);
@@ -366,10 +361,9 @@ class GangSchedulingTest {
 
   @Test
   void aGroupIsNotDeletedBeforeItsPodsHaveEnded() {
-    var _ =
-        cluster.create(
-            GROUPS,
-            """
+    cluster.create(
+        GROUPS,
+        """
             metadata: {name: g, finalizers: [scheduling.k8s.io/podgroup-protection]}
             spec: {schedulingPolicy: {basic: {}}}
             """);
@@ -378,7 +372,7 @@ class GangSchedulingTest {
     remove("g-0");
     cluster.remains("the group exists", () -> cluster.find(GROUPS, "g").isPresent());
 
-    var _ = cluster.patch(PODS, "g-1", "status", "status: {phase: Failed}");
+    cluster.patch(PODS, "g-1", "status", "status: {phase: Failed}");
 
     eventually("the group is gone", () -> cluster.find(GROUPS, "g").isEmpty());
   }
@@ -388,11 +382,10 @@ class GangSchedulingTest {
   }
 
   private static void createGang(String name, int minCount, String spec) {
-    var _ =
-        cluster.create(
-            GROUPS,
-            "{metadata: {name: %s}, spec: {schedulingPolicy: {gang: {minCount: %d}}, %s}}"
-                .formatted(name, minCount, spec));
+    cluster.create(
+        GROUPS,
+        "{metadata: {name: %s}, spec: {schedulingPolicy: {gang: {minCount: %d}}, %s}}"
+            .formatted(name, minCount, spec));
   }
 
   private static void createPods(String group, int from, int to, String spec) {

@@ -43,7 +43,7 @@ class InterruptedGangTest {
   @Test
   void aFailedBindingLeavesItsNodeToNoOtherPod() throws InterruptedException {
     Scheduler scheduler = schedulerWithGang(true);
-    var _ = failSecondBinding(scheduler);
+    failSecondBinding(scheduler);
 
     addPod(scheduler, "other", "");
 

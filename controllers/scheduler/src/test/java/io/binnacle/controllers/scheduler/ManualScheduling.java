@@ -35,13 +35,13 @@ final class ManualScheduling {
 
   static void add(Scheduler scheduler, ResourceType<?> type, ObjectValue object) {
     var change = new ObjectChange(type.resource(), Optional.empty(), Optional.of(object));
-    var _ = scheduler.addChange(change, /* isLarge= */ false);
+    scheduler.addChange(change, /* isLarge= */ false);
   }
 
   static void delete(Scheduler scheduler, ResourceType<?> type, String yaml) {
     var change =
         new ObjectChange(type.resource(), Optional.of(TestCluster.parse(yaml)), Optional.empty());
-    var _ = scheduler.addChange(change, /* isLarge= */ false);
+    scheduler.addChange(change, /* isLarge= */ false);
   }
 
   private static final class NoWorkers implements ReconcileQueue {

@@ -62,7 +62,7 @@ class PlacementTest {
     assertThat(nodesOf("web-1", "web-2", "web-3", "web-4"))
         .containsExactlyInAnyOrder("a", "a", "b", "b");
 
-    var _ = cluster.patch(SchedulingCluster.NODES, "b", "", "spec: {unschedulable: true}");
+    cluster.patch(SchedulingCluster.NODES, "b", "", "spec: {unschedulable: true}");
     scheduling.createPod("web-5", "100m", spread);
     scheduling.awaitNode("web-5", "a");
     scheduling.createPod("web-6", "100m", spread);

@@ -153,7 +153,7 @@ class RandomWorkloadsTest {
     GroupVersionResource resource =
         List.of(DEPLOYMENTS, DEPLOYMENTS, STATEFUL_SETS, DAEMON_SETS, JOBS).get(random.nextInt(5));
     Workload workload = new Workload(resource, "w" + ++created, 1 + random.nextInt(4), 1);
-    var _ = cluster.create(resource, workload.yaml());
+    cluster.create(resource, workload.yaml());
     workloads.put(workload.name(), workload);
   }
 
@@ -165,7 +165,7 @@ class RandomWorkloadsTest {
             before.name(),
             scales ? random.nextInt(5) : before.replicas(),
             scales ? before.version() : before.version() + 1);
-    var _ = cluster.patch(after.resource(), after.name(), "", after.yaml());
+    cluster.patch(after.resource(), after.name(), "", after.yaml());
     workloads.put(after.name(), after);
   }
 

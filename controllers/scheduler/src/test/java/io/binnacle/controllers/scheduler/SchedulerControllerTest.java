@@ -37,10 +37,9 @@ class SchedulerControllerTest {
   static void start() throws Exception {
     cluster = TestCluster.start(directory, "scheduler");
     scheduling = new SchedulingCluster(cluster);
-    var _ = cluster.create(PRIORITY_CLASSES, "{metadata: {name: high}, value: 1000}");
-    var _ =
-        cluster.create(
-            PRIORITY_CLASSES, "{metadata: {name: polite}, value: 1000, preemptionPolicy: Never}");
+    cluster.create(PRIORITY_CLASSES, "{metadata: {name: high}, value: 1000}");
+    cluster.create(
+        PRIORITY_CLASSES, "{metadata: {name: polite}, value: 1000, preemptionPolicy: Never}");
   }
 
   @AfterAll
@@ -113,7 +112,7 @@ class SchedulerControllerTest {
   void reportsAFailureAboutAPodThatHasChangedMeanwhile() throws Exception {
     scheduling.createPod("other", "1", "schedulerName: another");
     PodInfo before = PodInfo.of(Pod.of(scheduling.pod("other")));
-    var _ = cluster.patch(Pod.TYPE.resource(), "other", "", "metadata: {labels: {changed: a}}");
+    cluster.patch(Pod.TYPE.resource(), "other", "", "metadata: {labels: {changed: a}}");
 
     new PodStatusWriter(Clock.systemUTC())
         .markUnscheduled(
@@ -161,9 +160,8 @@ class SchedulerControllerTest {
         """);
     scheduling.awaitNode("tolerant", "tainted");
 
-    var _ =
-        cluster.patch(
-            SchedulingCluster.NODES, "cordoned", "", "spec: {unschedulable: false, taints: null}");
+    cluster.patch(
+        SchedulingCluster.NODES, "cordoned", "", "spec: {unschedulable: false, taints: null}");
     scheduling.awaitNode("picky", "cordoned");
   }
 
@@ -178,7 +176,7 @@ class SchedulerControllerTest {
         "no node",
         () -> scheduling.nodeOf("foreign").isEmpty() && scheduling.nodeOf("gated").isEmpty());
 
-    var _ = cluster.patch(Pod.TYPE.resource(), "gated", "", "spec: {schedulingGates: []}");
+    cluster.patch(Pod.TYPE.resource(), "gated", "", "spec: {schedulingGates: []}");
     scheduling.awaitNode("gated", "a");
   }
 
@@ -259,10 +257,10 @@ class SchedulerControllerTest {
   void givesTheRoomOfANominatedPodToOthersWhenItsNominationMoves() {
     scheduling.createNode("a", "", "");
     scheduling.createPod("high", "1500m", "priorityClassName: polite\n  nodeSelector: {disk: ssd}");
-    var _ = cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: a}");
+    cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: a}");
     scheduling.createPod("small", "1", "");
     scheduling.awaitMessage("small", NO_CPU);
-    var _ = cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: b}");
+    cluster.patch(Pod.TYPE.resource(), "high", "status", "status: {nominatedNodeName: b}");
     scheduling.awaitNode("small", "a");
   }
 
@@ -270,14 +268,12 @@ class SchedulerControllerTest {
   void forgetsPodsThatAreBeingDeleted() {
     scheduling.createPod("leaving", "1", "");
     scheduling.awaitMessage("leaving", "no nodes available to schedule pods");
-    var _ =
-        cluster.patch(
-            Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: [example.com/own]}");
+    cluster.patch(Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: [example.com/own]}");
     cluster.delete(Pod.TYPE.resource(), "leaving", "");
     String version = version("leaving");
     scheduling.createNode("a", "", "");
     cluster.remains("nothing is written", () -> version("leaving").equals(version));
-    var _ = cluster.patch(Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: []}");
+    cluster.patch(Pod.TYPE.resource(), "leaving", "", "metadata: {finalizers: []}");
   }
 
   @Test
@@ -290,11 +286,10 @@ class SchedulerControllerTest {
     scheduling.createPod("free-1", "1500m", "nodeSelector: {kubernetes.io/hostname: b}");
     scheduling.awaitNode("guarded-1", "a");
     scheduling.awaitNode("free-1", "b");
-    var _ =
-        cluster.create(
-            BUDGETS,
-            "{metadata: {name: all}, spec: {minAvailable: 1, selector: {matchLabels: {app:"
-                + " guarded}}}}");
+    cluster.create(
+        BUDGETS,
+        "{metadata: {name: all}, spec: {minAvailable: 1, selector: {matchLabels: {app:"
+            + " guarded}}}}");
     scheduling.createPod("high", "1", "priorityClassName: high");
     eventually(
         "the pod without a budget must leave",
@@ -310,12 +305,8 @@ class SchedulerControllerTest {
     scheduling.createNode("b", "", "unschedulable: true");
     scheduling.createPod("web-old", "0", "");
     scheduling.createPod("web-leaving", "0", "");
-    var _ =
-        cluster.patch(
-            Pod.TYPE.resource(),
-            "web-old",
-            "status",
-            "status: {startTime: '2020-01-01T00:00:00Z'}");
+    cluster.patch(
+        Pod.TYPE.resource(), "web-old", "status", "status: {startTime: '2020-01-01T00:00:00Z'}");
     cluster.delete(Pod.TYPE.resource(), "web-leaving", "");
 
     scheduling.createPod(
@@ -339,13 +330,13 @@ class SchedulerControllerTest {
   void skipsAPendingPodThatIsBeingDeleted() {
     GroupVersionResource pods = Pod.TYPE.resource();
     scheduling.createPod("late", "1", "");
-    var _ = cluster.patch(pods, "late", "", "metadata: {finalizers: [example.com/wait]}");
+    cluster.patch(pods, "late", "", "metadata: {finalizers: [example.com/wait]}");
     cluster.delete(pods, "late", "");
 
     scheduling.createNode("a", "", "");
 
     scheduling.awaitEvent("late", "FailedScheduling", "skip schedule deleting pod: default/late");
     assertThat(scheduling.nodeOf("late")).isEmpty();
-    var _ = cluster.patch(pods, "late", "", "metadata: {finalizers: null}");
+    cluster.patch(pods, "late", "", "metadata: {finalizers: null}");
   }
 }

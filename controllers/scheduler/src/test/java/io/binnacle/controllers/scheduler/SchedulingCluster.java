@@ -38,15 +38,14 @@ record SchedulingCluster(TestCluster cluster) {
   /// @param labels as flow YAML; may be empty
   /// @param spec fields of the specification as flow YAML; may be empty
   void createNode(String name, String labels, String spec) {
-    var _ =
-        cluster.create(
-            NODES,
-            """
+    cluster.create(
+        NODES,
+        """
             metadata: {name: %s, labels: {kubernetes.io/hostname: %s, %s}}
             spec: {%s}
             status: {allocatable: {cpu: "2", memory: 4Gi, ephemeral-storage: 10Gi, pods: "10"}}
             """
-                .formatted(name, name, labels, spec));
+            .formatted(name, name, labels, spec));
   }
 
   /// Creates a pod with the label `app` of its name up to the first hyphen.
@@ -54,16 +53,15 @@ record SchedulingCluster(TestCluster cluster) {
   /// @param spec more fields of the specification as YAML, indented by two spaces after the first
   ///   line; may be empty
   void createPod(String name, String cpu, String spec) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %s, labels: {app: %s}}
             spec:
               containers: [{name: main, image: none, resources: {requests: {cpu: %s}}}]
               %s
             """
-                .formatted(name, name.split("-", 2)[0], cpu, spec));
+            .formatted(name, name.split("-", 2)[0], cpu, spec));
   }
 
   ObjectValue pod(String name) {

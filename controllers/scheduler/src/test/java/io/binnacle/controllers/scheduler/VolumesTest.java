@@ -47,11 +47,10 @@ class VolumesTest {
   }
 
   private static void createClass(String name, String provisioner) {
-    var _ =
-        cluster.create(
-            CLASSES,
-            "{metadata: {name: %s}, provisioner: %s, volumeBindingMode: WaitForFirstConsumer}"
-                .formatted(name, provisioner));
+    cluster.create(
+        CLASSES,
+        "{metadata: {name: %s}, provisioner: %s, volumeBindingMode: WaitForFirstConsumer}"
+            .formatted(name, provisioner));
   }
 
   @AfterAll
@@ -65,17 +64,16 @@ class VolumesTest {
   }
 
   private static void createClaim(String name, String storageClass) {
-    var _ =
-        cluster.create(
-            CLAIMS,
-            """
+    cluster.create(
+        CLAIMS,
+        """
             metadata: {name: %s}
             spec:
               accessModes: [ReadWriteOnce]
               storageClassName: %s
               resources: {requests: {storage: 1Gi}}
             """
-                .formatted(name, storageClass));
+            .formatted(name, storageClass));
   }
 
   private static String claim(String name) {
@@ -85,12 +83,8 @@ class VolumesTest {
   @Test
   void hasVolumesCreatedForTheNode() {
     scheduling.createNode("a", "binnacle.io/hollow: 'true'", "");
-    var _ =
-        cluster.patch(
-            SchedulingCluster.NODES,
-            "a",
-            "",
-            "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
+    cluster.patch(
+        SchedulingCluster.NODES, "a", "", "metadata: {annotations: {binnacle.io/hollow: 'true'}}");
     scheduling.createPod("web", "1", claim("fresh"));
     scheduling.awaitMessage(
         "web", "0/1 nodes are available: persistentvolumeclaim \"fresh\" not found." + NOT_HELPFUL);
@@ -107,10 +101,9 @@ class VolumesTest {
 
   @Test
   void aPodThatWaitsForItsVolumeMakesRoomWithoutBeingDeleted() {
-    var _ =
-        cluster.create(
-            new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"),
-            "{metadata: {name: high}, value: 1000}");
+    cluster.create(
+        new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"),
+        "{metadata: {name: high}, value: 1000}");
     scheduling.createNode("a", "", "");
     createClaim("never", "external");
     scheduling.createPod("patient", "1500m", claim("never"));
@@ -150,15 +143,14 @@ class VolumesTest {
     createClaim("zonal", "external");
     scheduling.createPod("db", "1", claim("zonal"));
     eventually("the pod has been promised the node", () -> nominatedNode("db").equals("a"));
-    var _ = cluster.patch(SchedulingCluster.NODES, "a", "", "metadata: {labels: {zone: west}}");
+    cluster.patch(SchedulingCluster.NODES, "a", "", "metadata: {labels: {zone: west}}");
     // A pod that needs the label shows that the scheduler has seen it.
     scheduling.createPod("witness", "100m", "nodeSelector: {zone: west}");
     scheduling.awaitNode("witness", "a");
 
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: in-the-west}
             spec:
               capacity: {storage: 1Gi}
@@ -191,10 +183,9 @@ class VolumesTest {
         "0/1 nodes are available: 1 node(s) didn't find available persistent volumes to bind."
             + NOT_HELPFUL);
     scheduling.createNode("b", "", "");
-    var _ =
-        cluster.create(
-            VOLUMES,
-            """
+    cluster.create(
+        VOLUMES,
+        """
             metadata: {name: disk-of-b}
             spec:
               capacity: {storage: 2Gi}

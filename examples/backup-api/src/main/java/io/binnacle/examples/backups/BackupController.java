@@ -59,7 +59,7 @@ final class BackupController implements Controller, BootstrapObjects {
     }
     ObjectValue data = source.get().object("data").orElse(ObjectValue.empty());
     ObjectValue status = ObjectValue.builder().put("complete", true).put("data", data).build();
-    var _ = client.update(BACKUPS, "status", backup.get().with("status", status));
+    client.update(BACKUPS, "status", backup.get().with("status", status));
     return new Result.Done();
   }
 }

@@ -70,7 +70,7 @@ final class RestoreAction implements Subresource.Action {
     ObjectValue configMap =
         ObjectValue.of("data", data)
             .withAt(restore.get("target").orElseThrow(), "metadata", "name");
-    var _ = client.create(CONFIG_MAPS, request.namespace(), configMap);
+    client.create(CONFIG_MAPS, request.namespace(), configMap);
     return restore.with("restoredKeys", Value.of(data.size()));
   }
 }

@@ -82,14 +82,14 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
     }
     ObjectValue wanted = withContentOf(original.get(), copy.orElseGet(() -> emptyCopy(key)));
     if (copy.isEmpty()) {
-      var _ = client.create(CONFIG_MAPS, key.namespace(), wanted);
+      client.create(CONFIG_MAPS, key.namespace(), wanted);
       client.recordEvent(
           original.get().with("kind", Value.of("ConfigMap")),
           EventType.NORMAL,
           "Copied",
           "Copied to namespace " + key.namespace());
     } else if (!copy.get().equals(wanted)) {
-      var _ = client.update(CONFIG_MAPS, "", wanted);
+      client.update(CONFIG_MAPS, "", wanted);
     }
     return new Result.Done();
   }

@@ -214,7 +214,7 @@ abstract class LeasesContract extends ContractGroup {
     /// Throws `LEASE_NOT_FOUND` if the lease has expired. Otherwise, all earlier reads must have
     /// found the lease and its keys.
     void requireAlive() throws StorageException {
-      var _ = backend().leases().timeToLive(granted.id());
+      backend().leases().timeToLive(granted.id());
     }
   }
 

@@ -42,7 +42,7 @@ public final class MemoryPlugin implements Plugin {
       Ticker ticker = context.ticker();
       ReferenceStore store = new ReferenceStore(ticker::nanoTime, config.compactionInterval());
       // The registration is never ended, since the clock is not used after the server has stopped.
-      var _ = ticker.register(store.leaseExpiry());
+      ticker.register(store.leaseExpiry());
       return store;
     }
   }

@@ -77,7 +77,7 @@ public final class ReferenceStore implements StorageBackend, Store {
     try {
       ReferenceStore fork = copy(ticker::nanoTime, compactionInterval, newest, newest);
       // The registration is never ended, since the clock is not used after the server has stopped.
-      var _ = ticker.register(fork.leases);
+      ticker.register(fork.leases);
       return Optional.of(fork);
     } finally {
       lock.unlock();

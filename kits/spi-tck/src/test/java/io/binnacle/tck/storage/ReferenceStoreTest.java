@@ -30,11 +30,10 @@ class ReferenceStoreTest extends StorageContract {
     store.start();
     Bytes key = Bytes.utf8("/registry/events/a");
     long lease = store.leases().grant(Duration.ofMinutes(1)).id();
-    var _ =
-        store.commit(Commit.of(Condition.absent(key), new Change.Put(key, Bytes.utf8("a"), lease)));
+    store.commit(Commit.of(Condition.absent(key), new Change.Put(key, Bytes.utf8("a"), lease)));
     ReferenceStore fork = (ReferenceStore) store.fork(nanos::get).orElseThrow();
     fork.start();
-    var _ = store.commit(Commit.delete(key, store.revision(Consistency.LOCAL)));
+    store.commit(Commit.delete(key, store.revision(Consistency.LOCAL)));
     assertThat(fork.read(key, ReadOptions.latest()).entry()).isPresent();
     nanos.addAndGet(Duration.ofMinutes(1).toNanos());
     fork.leaseExpiry().runDue();

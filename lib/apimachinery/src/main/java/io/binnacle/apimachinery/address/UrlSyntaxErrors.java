@@ -95,7 +95,7 @@ final class UrlSyntaxErrors {
 
   private static Optional<String> ofIpv6(String address) {
     try {
-      var _ = NetipAddress.parse(address);
+      NetipAddress.parse(address);
       return address.contains(":") ? Optional.empty() : Optional.of("invalid IP-literal");
     } catch (NetipAddress.Malformed malformed) {
       return Optional.of("invalid host: " + malformed.getMessage());

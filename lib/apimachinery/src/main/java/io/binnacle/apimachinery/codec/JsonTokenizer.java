@@ -1,6 +1,5 @@
 package io.binnacle.apimachinery.codec;
 
-import java.util.function.Supplier;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.NumberValue;
@@ -9,6 +8,7 @@ import io.binnacle.spi.value.Value;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the tokens of one JSON document from its bytes. Syntax errors have the messages of Go's
@@ -85,9 +85,7 @@ final class JsonTokenizer {
           position++;
         }
         case ',', ':' -> position++;
-        default -> {
-          var _ = readScalar();
-        }
+        default -> readScalar();
       }
     } while (levels > 0);
   }
@@ -227,7 +225,9 @@ final class JsonTokenizer {
       digits += skipDigits("after decimal point in numeric literal");
     }
     if (skip('e') || skip('E')) {
-      var _ = skip('+') || skip('-');
+      if (!skip('+')) {
+        skip('-');
+      }
       digits += skipDigits("in exponent of numeric literal");
     }
     if (digits > MAX_DIGITS) {

@@ -83,7 +83,7 @@ record SemanticVersion(
         throw new Malformed(asNumber + " must not contain leading zeroes " + quote(text));
       }
       try {
-        var _ = Long.parseUnsignedLong(text);
+        Long.parseUnsignedLong(text);
       } catch (NumberFormatException _) {
         throw new Malformed("strconv.ParseUint: parsing " + quote(text) + ": value out of range");
       }

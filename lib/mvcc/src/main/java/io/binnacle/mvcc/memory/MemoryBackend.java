@@ -48,7 +48,7 @@ public final class MemoryBackend implements StorageBackend {
         HistoryCompaction.withByteLimit(
             this, limits, bytes -> state.timeline().oldestWithin(bytes, Long.MAX_VALUE));
     // The registration is never closed, since the clock is not used after the server has stopped.
-    var _ = ticker.register(leases);
+    ticker.register(leases);
   }
 
   @Override

@@ -69,7 +69,7 @@ final class MemoryLeases implements Leases, TimedWork {
   @Override
   public void revoke(long id) throws StorageException {
     synchronized (state) {
-      var _ = find(id);
+      find(id);
       delete(id);
     }
   }
@@ -152,7 +152,7 @@ final class MemoryLeases implements Leases, TimedWork {
   }
 
   private void delete(long id) {
-    var _ = state.apply(leases.keys(id).stream().map(Change.Delete::new).toList());
+    state.apply(leases.keys(id).stream().map(Change.Delete::new).toList());
     leases.remove(id);
   }
 

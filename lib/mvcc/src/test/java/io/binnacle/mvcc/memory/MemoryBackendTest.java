@@ -42,14 +42,11 @@ class MemoryBackendTest extends StorageContract {
     try (MemoryFixture fixture = new MemoryFixture()) {
       StorageBackend original = fixture.open();
       long lease = original.leases().grant(Duration.ofMinutes(1)).id();
-      var _ =
-          original
-              .store()
-              .commit(Commit.of(Condition.absent(KEY), new Change.Put(KEY, KEY, lease)));
+      original.store().commit(Commit.of(Condition.absent(KEY), new Change.Put(KEY, KEY, lease)));
       long revision = original.store().revision(Consistency.LOCAL);
       StorageBackend fork = fixture.start(original.fork(forkNanos::get).orElseThrow());
 
-      var _ = original.store().commit(Commit.delete(KEY, revision));
+      original.store().commit(Commit.delete(KEY, revision));
       assertThat(fork.store().read(KEY, ReadOptions.latest()).entry()).isPresent();
       assertThat(fork.maintenance().compactedRevision()).isEqualTo(revision);
 
@@ -71,7 +68,7 @@ class MemoryBackendTest extends StorageContract {
         };
     try (MemoryFixture fixture = new MemoryFixture()) {
       Leases leases = fixture.start(new MemoryBackend(ticker, Duration.ZERO)).leases();
-      var _ = leases.grant(Duration.ofHours(1));
+      leases.grant(Duration.ofHours(1));
       // One for the grant, and three for the first check after it.
       assertThat(readings.tryAcquire(4, 1, TimeUnit.MINUTES)).isTrue();
 

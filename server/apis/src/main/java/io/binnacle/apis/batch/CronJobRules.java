@@ -62,7 +62,7 @@ final class CronJobRules implements KindRules {
   private static void checkSchedule(
       ValidatedField schedule, ValidatedField zone, boolean oldScheduleHasZone) {
     try {
-      var _ = Schedule.parse(schedule.text(), ZoneOffset.UTC);
+      Schedule.parse(schedule.text(), ZoneOffset.UTC);
     } catch (ParseException malformed) {
       schedule.reportInvalid(String.valueOf(malformed.getMessage()));
     }

@@ -92,7 +92,7 @@ public final class ServiceCidrController implements ServerController {
 
   @Override
   public void subscribe(ReconcileQueue queue) throws SpiException {
-    var _ = objects.follow(SERVICE_CIDRS, new EnqueueAll(queue));
+    objects.follow(SERVICE_CIDRS, new EnqueueAll(queue));
   }
 
   @Override
@@ -186,7 +186,7 @@ public final class ServiceCidrController implements ServerController {
             .put(change, ListValue.of(Value.of(FINALIZER)))
             .build();
     Patch patch = new Patch(Patch.Format.STRATEGIC_MERGE, ObjectValue.of("metadata", metadata));
-    var _ = client.patch(SERVICE_CIDRS, new ObjectKey(NO_NAMESPACE, name(cidr)), "", patch);
+    client.patch(SERVICE_CIDRS, new ObjectKey(NO_NAMESPACE, name(cidr)), "", patch);
   }
 
   private void setCondition(ObjectValue cidr, ReadyCondition readiness) throws ApiFailure {
@@ -202,6 +202,6 @@ public final class ServiceCidrController implements ServerController {
             .put("metadata", ObjectValue.of("name", Value.of(name(cidr))))
             .put("status", ObjectValue.of("conditions", ListValue.of(condition)))
             .build();
-    var _ = client.apply(SERVICE_CIDRS, "status", configuration, STATUS_MANAGER);
+    client.apply(SERVICE_CIDRS, "status", configuration, STATUS_MANAGER);
   }
 }

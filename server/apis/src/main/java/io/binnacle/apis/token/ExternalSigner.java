@@ -1,6 +1,5 @@
 package io.binnacle.apis.token;
 
-import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.apimachinery.cache.LogRateLimiter;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -10,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.clients.grpc.GrpcClient;
+import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.clients.grpc.GrpcException;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ErrorKind;
@@ -242,7 +242,7 @@ public final class ExternalSigner implements TokenSigner, AutoCloseable {
       return Optional.of("bad signing algorithm " + FieldError.quote(algorithm));
     }
     if (keys.withId(id).isEmpty()) {
-      var _ = refresh();
+      refresh();
     }
     return keys.unpublished().contains(id)
         ? Optional.of(
@@ -256,7 +256,7 @@ public final class ExternalSigner implements TokenSigner, AutoCloseable {
     if (keys.withId(id).isEmpty() && tryLock()) {
       try {
         if (keys.withId(id).isEmpty() && time.nanoTime() - nextLookup >= 0) {
-          var _ = refresh();
+          refresh();
           nextLookup = time.nanoTime() + PAUSE.toNanos();
         }
       } finally {

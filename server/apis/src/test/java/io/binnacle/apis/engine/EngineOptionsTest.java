@@ -42,7 +42,7 @@ class EngineOptionsTest {
 
   private static void corrupt(EngineFixture engine, String name) throws Exception {
     Bytes key = Bytes.utf8("/registry/configmaps/default/" + name);
-    var _ = engine.backend.store().commit(Commit.create(key, UnreadableValue.of("no key")));
+    engine.backend.store().commit(Commit.create(key, UnreadableValue.of("no key")));
   }
 
   @ParameterizedTest

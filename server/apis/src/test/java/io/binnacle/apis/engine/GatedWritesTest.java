@@ -18,10 +18,9 @@ class GatedWritesTest {
       throws Exception {
     String path = "/apis/apps/v1/namespaces/default/" + resource;
     try (EngineFixture engine = new EngineFixture(KubernetesRelease.of(version).defaults())) {
-      var _ =
-          engine.send(
-              "POST " + path,
-              """
+      engine.send(
+          "POST " + path,
+          """
           {"metadata":{"name":"a"},"spec":{"selector":{"matchLabels":{"a":"b"}},"template":
           {"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i"}]}}}}
           """);

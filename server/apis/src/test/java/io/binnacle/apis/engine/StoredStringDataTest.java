@@ -33,12 +33,11 @@ class StoredStringDataTest {
          "data":{"password":"b2xk","user":"bWU="},"stringData":{"password":"new"},"type":"Opaque"}
         """
             .formatted(immutable);
-    var _ =
-        engine.store.create(
-            Kinds.of("secrets").resource(),
-            new ObjectKey("default", "s"),
-            JsonReader.readStored(secret.getBytes(StandardCharsets.UTF_8)),
-            Deadline.usual());
+    engine.store.create(
+        Kinds.of("secrets").resource(),
+        new ObjectKey("default", "s"),
+        JsonReader.readStored(secret.getBytes(StandardCharsets.UTF_8)),
+        Deadline.usual());
   }
 
   @Test

@@ -81,7 +81,7 @@ final class GrpcTunnel {
         new StreamSocket(tunnel.new Input(), tunnel.new Output(), tunnel::endOutput, tunnel::close);
     cancellation.accept(socket::close);
     try {
-      var _ = socket.within(timeout, () -> tunnel.dial(backend));
+      socket.within(timeout, () -> tunnel.dial(backend));
       return socket;
     } catch (IOException e) {
       socket.close();

@@ -1,15 +1,15 @@
 package io.binnacle.clients.grpc;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.binnacle.spi.storage.Deadline;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.binnacle.spi.storage.Deadline;
-import java.time.Duration;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A connection to a gRPC service, with its own thread, for calls with one message. It connects at
 /// the first call, and again after the service has gone. Thread-safe; blocks.
@@ -95,12 +95,12 @@ public final class GrpcConnection implements AutoCloseable {
   @Override
   public void close() {
     try {
-      var _ = channel.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
-      var _ = eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      channel.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
+      eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       // The default quiet period lets the channel finish.
-      var _ = eventLoop.shutdownGracefully();
+      eventLoop.shutdownGracefully();
     }
   }
 }

@@ -136,7 +136,7 @@ public final class GrpcStream implements AutoCloseable {
       call.halfClose();
       // The call ends only after all its messages have been taken.
       call.request(Integer.MAX_VALUE);
-      var _ = channel.shutdown();
+      channel.shutdown();
       CompletableFuture.delayedExecutor(LINGER_SECONDS, TimeUnit.SECONDS)
           .execute(channel::shutdownNow);
     }

@@ -34,7 +34,7 @@ public final class ConnectRequest {
     if (HttpExchange.parseStatus(statusLine) != 200) {
       return Optional.of(statusLine.split(" ", 2)[1]);
     }
-    var _ = HttpExchange.readHeaders(response);
+    HttpExchange.readHeaders(response);
     return Optional.empty();
   }
 }

@@ -168,7 +168,7 @@ final class Http2Connection {
                   Math.min(left, Http2Writer.MAX_DATA_BYTES),
                   Math.min(window, initialWindow + exchange.credit));
       if (size <= 0) {
-        var _ = changed.awaitNanos(deadline.remaining().toNanos());
+        changed.awaitNanos(deadline.remaining().toNanos());
         continue;
       }
       left -= size;

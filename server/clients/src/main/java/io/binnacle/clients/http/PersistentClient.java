@@ -220,7 +220,7 @@ public final class PersistentClient {
       return OutboundConnection.open(
           address(), dialer, route, tls, cancellation.dialTimeout(), cancellation::setCloseAction);
     } finally {
-      var _ = cancellation.tryComplete();
+      cancellation.tryComplete();
     }
   }
 

@@ -56,10 +56,9 @@ final class Timeout implements AutoCloseable {
   private static void checkAt(long time) {
     for (long next = NEXT_CHECK.get(); time < next; next = NEXT_CHECK.get()) {
       if (NEXT_CHECK.compareAndSet(next, time)) {
-        var _ =
-            new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, Math.max(0, time - now()), TimeUnit.NANOSECONDS)
-                .thenRun(Timeout::check);
+        new CompletableFuture<Boolean>()
+            .completeOnTimeout(true, Math.max(0, time - now()), TimeUnit.NANOSECONDS)
+            .thenRun(Timeout::check);
         return;
       }
     }

@@ -30,7 +30,7 @@ record WebhookUser(AuthorizationHeader authorization, Optional<ClientTls.Credent
         user.clientCertificate(ClientTls.Credentials::new);
     if (certificate.isPresent()) {
       try {
-        var _ = ClientTls.context(Optional.empty(), certificate);
+        ClientTls.context(Optional.empty(), certificate);
       } catch (SpiException e) {
         throw user.error(String.valueOf(e.getMessage()));
       }

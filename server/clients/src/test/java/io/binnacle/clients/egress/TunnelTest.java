@@ -1,7 +1,5 @@
 package io.binnacle.clients.egress;
 
-import java.io.OutputStream;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +10,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,7 +115,7 @@ class TunnelTest {
 
   @Test
   void aRejectionFailsTheConnectionAndIsKeptForDoctor() throws Exception {
-    var _ = respondOnce("HTTP/1.1 503 Service Unavailable\r\n\r\n");
+    respondOnce("HTTP/1.1 503 Service Unavailable\r\n\r\n");
     Tunnel tunnel = connectTunnel();
 
     assertThatThrownBy(() -> tunnel.dial(BACKEND, PATIENCE, _ -> {}))

@@ -161,9 +161,8 @@ class ProxiedCallsTest {
     try (TestWebhook server = TestWebhook.startPlain(OK);
         TestListener proxy =
             socksProxy("0501000310657874656e6465722e696e76616c696422b8", 0, server)) {
-      var _ =
-          HttpJsonClient.of(ClientTlsSettings.DEFAULT, through("socks5", proxy.port()))
-              .post("http://extender.invalid:8888/filter", ObjectValue.empty(), TIMEOUT);
+      HttpJsonClient.of(ClientTlsSettings.DEFAULT, through("socks5", proxy.port()))
+          .post("http://extender.invalid:8888/filter", ObjectValue.empty(), TIMEOUT);
 
       assertThat(server.received.remove().head())
           .startsWith("POST /filter ")
@@ -174,9 +173,8 @@ class ProxiedCallsTest {
   @Test
   void sendsPlainRequestsToTheProxyWithTheirWholeUrl() throws Exception {
     try (TestWebhook proxy = TestWebhook.startPlain(OK)) {
-      var _ =
-          HttpJsonClient.of(ClientTlsSettings.DEFAULT, through("http", proxy))
-              .post("http://extender.invalid:8888/filter", ObjectValue.empty(), TIMEOUT);
+      HttpJsonClient.of(ClientTlsSettings.DEFAULT, through("http", proxy))
+          .post("http://extender.invalid:8888/filter", ObjectValue.empty(), TIMEOUT);
 
       assertThat(proxy.received.remove().head())
           .startsWith("POST http://extender.invalid:8888/filter HTTP/1.1")

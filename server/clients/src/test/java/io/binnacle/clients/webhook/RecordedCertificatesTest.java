@@ -180,14 +180,14 @@ class RecordedCertificatesTest {
       server.setEnabledProtocols(new String[] {protocol});
       server.setNeedClientAuth(true);
       int port = server.getLocalPort();
-      var _ = acceptClient(server);
+      acceptClient(server);
       try (Socket tcp = new Socket(loopback, port)) {
         assertThatThrownBy(() -> client.handshake(tcp, "localhost", port))
             .matches(failure -> TlsClient.needsNewConnection((IOException) failure));
       }
       FutureTask<String> peer = acceptClient(server);
       try (Socket tcp = new Socket(loopback, port)) {
-        var _ = client.handshake(tcp, "localhost", port);
+        client.handshake(tcp, "localhost", port);
         assertThat(peer.get(1, TimeUnit.MINUTES)).isEqualTo("CN=front-proxy-client");
       }
     }

@@ -220,7 +220,7 @@ class WebhookClientTest {
       ObjectValue config =
           ObjectValue.of("url", Value.of("https://127.0.0.1:" + server.getLocalPort()))
               .with("caBundle", Value.of(TestWebhook.tls().caBundle()));
-      var _ = timeoutError(config, review, time);
+      timeoutError(config, review, time);
     }
     try {
       accepted.get(60, TimeUnit.SECONDS).close();

@@ -54,7 +54,7 @@ public final class Doctor {
     local.refresh();
     if (storage.health().writable()) {
       try {
-        var _ = survey.run();
+        survey.run();
       } catch (StorageException e) {
         findings.add(
             Check.STORE

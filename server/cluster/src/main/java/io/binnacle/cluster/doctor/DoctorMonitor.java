@@ -110,7 +110,7 @@ public final class DoctorMonitor {
       reporter.reportChanges();
       Moment now = new Moment(clock.instant(), nanoTime.getAsLong());
       if (isSurveyDue(now, found.clocks())) {
-        var _ = survey.run();
+        survey.run();
         lastSurvey = Optional.of(now);
       }
     }

@@ -57,12 +57,12 @@ final class ReportStore {
   }
 
   void writeReport(String server, ServerReport report) throws StorageException {
-    var _ = InternalKeys.put(store, reportKey(server), InternalKeys.encode(report));
+    InternalKeys.put(store, reportKey(server), InternalKeys.encode(report));
   }
 
   void deleteReport(String server) throws StorageException {
     Change delete = new Change.Delete(reportKey(server));
-    var _ = store.commit(new Commit(List.of(), List.of(delete), Deadline.usual()));
+    store.commit(new Commit(List.of(), List.of(delete), Deadline.usual()));
   }
 
   SurveyResult result() throws StorageException {

@@ -140,7 +140,7 @@ public final class ClusterMonitor {
       if (isOutdated) {
         refreshedAt = nanoTime.getAsLong();
         // First, so that a member that has just started is not taken for a wrong item of the list.
-        var _ = own.refresh();
+        own.refresh();
         network
             .states(due, self.asCaller(id, callbacks))
             .forEach((server, state) -> note(server, state, id));

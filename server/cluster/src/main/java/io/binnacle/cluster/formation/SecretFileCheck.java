@@ -1,16 +1,16 @@
 package io.binnacle.cluster.formation;
 
 import io.binnacle.cluster.doctor.Check;
-import io.binnacle.cluster.join.ClusterSecret;
-import java.nio.file.Files;
 import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.join.ClusterSecret;
+import io.binnacle.spi.SpiException;
 import java.io.IOException;
-import java.util.Optional;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
-import io.binnacle.spi.SpiException;
 
 /// Checks `--cluster-secret-file`. A member serves without it, so only this shows that it is
 /// broken.
@@ -19,7 +19,7 @@ public final class SecretFileCheck {
 
   public static Optional<Finding> finding(Path file) {
     try {
-      var _ = ClusterSecret.read(file);
+      ClusterSecret.read(file);
       Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
       if (permissions.contains(PosixFilePermission.OTHERS_READ)
           || permissions.contains(PosixFilePermission.OTHERS_WRITE)) {

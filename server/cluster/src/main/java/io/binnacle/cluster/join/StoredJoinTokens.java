@@ -105,7 +105,7 @@ public final class StoredJoinTokens implements JoinTokenStore {
     for (Entry entry :
         store.list(KeyRange.prefix(Bytes.utf8(PREFIX)), ListOptions.latest()).entries()) {
       if (secrets.hasExpired(secret(entry))) {
-        var _ = store.commit(Commit.delete(entry.key(), entry.modRevision()));
+        store.commit(Commit.delete(entry.key(), entry.modRevision()));
       }
     }
   }

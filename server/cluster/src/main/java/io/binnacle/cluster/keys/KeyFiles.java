@@ -135,9 +135,9 @@ public record KeyFiles(Path directory, Map<String, Bytes> contents) {
 
   private void requireKey(String name) throws SpiException {
     if (name.equals(SharedKey.BACKUP.secretFile())) {
-      var _ = backupKey();
+      backupKey();
     } else {
-      var _ = pem(name).privateKey();
+      pem(name).privateKey();
     }
   }
 

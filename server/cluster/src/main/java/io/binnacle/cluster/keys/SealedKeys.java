@@ -44,7 +44,7 @@ public final class SealedKeys {
     ByteArrayOutputStream value = new ByteArrayOutputStream();
     BackupHeader header = new BackupHeader(Instant.EPOCH, 0, "", ThisRelease.version());
     new BackupOutput(value, header, Optional.of(key), sealed, random).finish(0);
-    var _ = InternalKeys.put(store, storeKey(key), Bytes.wrap(value.toByteArray()));
+    InternalKeys.put(store, storeKey(key), Bytes.wrap(value.toByteArray()));
   }
 
   /// Returns the keys; empty if the store has none for this backup key.

@@ -131,7 +131,7 @@ public final class EncryptionKeyConsistencyCheck {
       // In this order, a reload in between cannot pass the old keys off as current.
       boolean outdated = !encryption.get().isCurrent();
       Bytes report = InternalKeys.encode(new KeyReport(request, freshKeys(), outdated));
-      var _ = InternalKeys.put(storage.store(), responseKey(self), report);
+      InternalKeys.put(storage.store(), responseKey(self), report);
     }
   }
 

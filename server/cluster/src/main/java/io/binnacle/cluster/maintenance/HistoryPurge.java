@@ -130,6 +130,6 @@ public final class HistoryPurge {
   }
 
   private void write(Bytes key, long number) throws StorageException {
-    var _ = InternalKeys.put(storage.store(), key, Bytes.utf8(Long.toString(number)));
+    InternalKeys.put(storage.store(), key, Bytes.utf8(Long.toString(number)));
   }
 }

@@ -33,7 +33,7 @@ public final class LeaderChangeCounter {
   void poll() {
     Optional<String> now = leader.get();
     if (now.isPresent() && !now.equals(lastLeader)) {
-      var _ = count.incrementAndGet();
+      count.incrementAndGet();
     }
     lastLeader = now;
   }

@@ -145,7 +145,7 @@ public final class ScheduledBackups {
         return Duration.between(now, newest.get().plus(schedule.interval()));
       }
       // Unfinished backups would take space from this one.
-      var _ = finishedBackups(now);
+      finishedBackups(now);
       budget.makeRoom(storage.maintenance().status().bytesInUse());
       Optional<String> missingKey =
           schedule.keysFrom().isPresent() ? keys.missingKey() : Optional.empty();
@@ -185,7 +185,7 @@ public final class ScheduledBackups {
   private void makeBackup(Instant now, Optional<String> missingKey)
       throws IOException, SpiException {
     // A follower first catches up.
-    var _ = storage.store().revision(Consistency.LINEARIZABLE);
+    storage.store().revision(Consistency.LINEARIZABLE);
     Optional<BackupKey> key =
         schedule.key().isPresent() ? Optional.of(schedule.key().get().read()) : Optional.empty();
     Path file = directory.newFile(now);

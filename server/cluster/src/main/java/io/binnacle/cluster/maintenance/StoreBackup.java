@@ -30,7 +30,7 @@ public final class StoreBackup {
 
   /// Writes an unencrypted backup for a client, which never gets keys.
   void write(OutputStream out) throws StorageException, IOException {
-    var _ = write(out, Optional.empty(), Optional.empty(), Optional.empty());
+    write(out, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /// Writes a whole backup.

@@ -88,7 +88,7 @@ final class WriteFailures {
   /// Counts a failure that the store explains in its own health.
   void recordKnownOutage(Reason reason) {
     count(reason);
-    var _ = endStreak();
+    endStreak();
   }
 
   /// Returns whether the streak was lasting.

@@ -38,7 +38,7 @@ final class RenewalLoop {
     } finally {
       // The interrupt that ends the loop must not interrupt the release.
       boolean interrupted = Thread.interrupted();
-      var _ = runLoggingErrors(release, message, NO_FAILURE);
+      runLoggingErrors(release, message, NO_FAILURE);
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

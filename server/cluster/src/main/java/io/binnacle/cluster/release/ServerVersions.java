@@ -1,8 +1,8 @@
 package io.binnacle.cluster.release;
 
-import io.binnacle.json.Json;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
@@ -180,7 +180,7 @@ public final class ServerVersions {
   }
 
   private void commit(Change change, Deadline deadline) throws StorageException {
-    var _ = storage.store().commit(new Commit(List.of(), List.of(change), deadline));
+    storage.store().commit(new Commit(List.of(), List.of(change), deadline));
   }
 
   static Bytes key(String server) {

@@ -92,7 +92,7 @@ public final class VersionRecord {
             .toList();
     if (!puts.isEmpty()) {
       List<Condition> undecided = List.of(Condition.absent(KEY), ControllersMarker.absent());
-      var _ = store.commit(new Commit(undecided, puts, Deadline.usual()));
+      store.commit(new Commit(undecided, puts, Deadline.usual()));
     }
   }
 

@@ -118,7 +118,7 @@ public final class RotationParticipant {
         && stored.record().filter(record -> record.isReachableFrom(own.get())).isEmpty()
         && store.servers().size() == 1) {
       // The store was restored from a backup that is older than the files, which clients rely on.
-      var _ = store.replace(stored, RotationRecord.of(own.get(), pki, clock.instant()));
+      store.replace(stored, RotationRecord.of(own.get(), pki, clock.instant()));
       return;
     }
     if (stored.record().isEmpty()) {

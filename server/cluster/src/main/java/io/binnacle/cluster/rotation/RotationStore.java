@@ -81,7 +81,7 @@ public final class RotationStore {
   }
 
   void writeOwnReport(RotationReport report) throws StorageException {
-    var _ = InternalKeys.put(storage.store(), reportKey(self()), InternalKeys.encode(report));
+    InternalKeys.put(storage.store(), reportKey(self()), InternalKeys.encode(report));
   }
 
   private static Bytes reportKey(String server) {

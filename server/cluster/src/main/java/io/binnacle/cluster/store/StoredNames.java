@@ -50,7 +50,7 @@ public final class StoredNames {
   }
 
   public void replace(List<String> names) throws StorageException {
-    var _ = InternalKeys.put(store, key, value(names.stream()));
+    InternalKeys.put(store, key, value(names.stream()));
   }
 
   private Optional<Entry> entry() throws StorageException {

@@ -115,17 +115,16 @@ public final class DefaultsRewrite {
 
   private void rewrite(ServedResource resource, ObjectKey key) {
     try {
-      var _ =
-          objects
-              .store()
-              .update(
-                  resource.definition(),
-                  key,
-                  current ->
-                      current
-                          .map(object -> actionFor(resource, object))
-                          .orElseGet(UpdateAction.None::new),
-                  Deadline.usual());
+      objects
+          .store()
+          .update(
+              resource.definition(),
+              key,
+              current ->
+                  current
+                      .map(object -> actionFor(resource, object))
+                      .orElseGet(UpdateAction.None::new),
+              Deadline.usual());
     } catch (ApiException e) {
       if (e.status().code() != TOO_LARGE) {
         throw e;

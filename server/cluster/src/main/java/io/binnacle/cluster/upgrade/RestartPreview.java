@@ -43,7 +43,7 @@ public record RestartPreview(
   RestartPreflight readiness(KubernetesRelease release) {
     Optional<String> obstacle = Optional.empty();
     try {
-      var _ = restart.on(release);
+      restart.on(release);
       extensions.on(release);
     } catch (SpiException | RuntimeException e) {
       obstacle = Optional.of(String.valueOf(e.getMessage()));

@@ -90,7 +90,7 @@ public final class VersionMonitor {
   private void check() throws SpiException {
     // First, because the other two steps write, which fails while the store is full.
     notice();
-    var _ = servers.register();
+    servers.register();
     survey.respondIfRequested();
   }
 
@@ -113,7 +113,7 @@ public final class VersionMonitor {
 
     /// Waits until the next check is due, and returns false if the watch has ended.
     boolean await() throws InterruptedException {
-      var _ = changes.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      changes.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       changes.drainPermits();
       return !hasEnded;
     }

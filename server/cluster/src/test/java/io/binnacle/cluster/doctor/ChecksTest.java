@@ -142,7 +142,7 @@ class ChecksTest {
   })
   void certificatesAreCheckedInBothDirections(
       int days, @Nullable String expected, @TempDir Path data) throws Exception {
-    var _ = Pki.open(data.resolve("pki"), List.of(), Clock.fixed(NOW, ZoneOffset.UTC));
+    Pki.open(data.resolve("pki"), List.of(), Clock.fixed(NOW, ZoneOffset.UTC));
     List<String> found =
         texts(
             FileChecks.of(data, List.of(), NOW.plus(Duration.ofDays(days))).stream()

@@ -199,7 +199,7 @@ class DoctorTest {
   @Test
   void aSurveyDeletesTheReportsOfFormerServers() throws Exception {
     new TestServer("gone", store, servers, LONG, true).reporter.reportChanges();
-    var _ = whileAllRespond(a.doctor::surveyAndDiagnose);
+    whileAllRespond(a.doctor::surveyAndDiagnose);
     assertThat(new ReportStore(store).reports()).containsOnlyKeys("a", "b", "c");
   }
 

@@ -32,8 +32,8 @@ class StoredReportsTest {
     try (ReferenceStore store = new ReferenceStore(System::nanoTime, Duration.ZERO)) {
       store.start();
       long request = put(store, "/binnacle/doctor/request", "a");
-      var _ = put(store, "/binnacle/doctor/reports/b", REPORT);
-      var _ = put(store, "/binnacle/doctor/result", RESULT);
+      put(store, "/binnacle/doctor/reports/b", REPORT);
+      put(store, "/binnacle/doctor/result", RESULT);
       ReportStore reports = new ReportStore(store);
 
       assertThat(reports.lastRequest()).isEqualTo(request);

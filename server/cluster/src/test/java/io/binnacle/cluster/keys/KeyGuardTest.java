@@ -84,7 +84,7 @@ class KeyGuardTest {
   @Test
   void aKeyThatTheDirectoryHasHadMustNotDisappearAsAWhole() throws Exception {
     KeyDirectory keys = create(data);
-    var _ = guard(keys);
+    guard(keys);
     DurableDirectory.deleteTree(data.resolve("pki"));
     assertThat(keys.problems(/* hasStore= */ true))
         .flatMap(problem -> problem.lostFile().stream().toList())

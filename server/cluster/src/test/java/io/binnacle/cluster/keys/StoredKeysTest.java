@@ -56,9 +56,7 @@ class StoredKeysTest {
 
   @Test
   void sealedKeysAreFoundAndOpenedByTheirBackupKey() throws Exception {
-    var _ =
-        InternalKeys.put(
-            store, SEALED_KEY, Bytes.wrap(Base64.getMimeDecoder().decode(SEALED_VALUE)));
+    InternalKeys.put(store, SEALED_KEY, Bytes.wrap(Base64.getMimeDecoder().decode(SEALED_VALUE)));
     KeyFiles others = new KeyFiles(pki, Map.of("ca.key", Bytes.utf8("other")));
 
     assertThat(SealedKeys.read(store, key(1))).isEmpty();
@@ -73,7 +71,7 @@ class StoredKeysTest {
   @Test
   void theFingerprintsOfTokenKeysAreSortedLines() throws Exception {
     Bytes key = Bytes.utf8("/binnacle/service-account-keys");
-    var _ = InternalKeys.put(store, key, Bytes.utf8("sha256:0123456789abcdef\nsha256:ffff"));
+    InternalKeys.put(store, key, Bytes.utf8("sha256:0123456789abcdef\nsha256:ffff"));
     StoredNames names = new StoredNames(store, key.utf8());
 
     names.addAll(List.of("sha256:aaaa", "sha256:ffff"));

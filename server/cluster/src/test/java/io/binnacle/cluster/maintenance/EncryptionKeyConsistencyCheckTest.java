@@ -109,7 +109,7 @@ class EncryptionKeyConsistencyCheckTest {
 
   @Test
   void anEarlierResponseDoesNotCount() throws Exception {
-    var _ = compareWith(KEY);
+    compareWith(KEY);
     assertThatThrownBy(node("a", KEY, Duration.ZERO)::requireSame)
         .hasMessageContaining("server b does not report its encryption keys");
   }

@@ -64,7 +64,7 @@ class MonitoredBackendTest {
   }
 
   private void commit(Change change, Deadline deadline) throws StorageException {
-    var _ = backend.store().commit(new Commit(List.of(), List.of(change), deadline));
+    backend.store().commit(new Commit(List.of(), List.of(change), deadline));
   }
 
   /// Fails a commit each second.

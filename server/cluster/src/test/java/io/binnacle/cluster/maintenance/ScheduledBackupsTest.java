@@ -305,7 +305,7 @@ class ScheduledBackupsTest {
 
   private void storeHas(int bytes) throws Exception {
     storage.snapshot = new byte[bytes];
-    var _ = InternalKeys.put(storage.store(), Bytes.utf8("key"), Bytes.wrap(storage.snapshot));
+    InternalKeys.put(storage.store(), Bytes.utf8("key"), Bytes.wrap(storage.snapshot));
   }
 
   @Test

@@ -66,13 +66,12 @@ final class RotatingServer {
             new PeerSettings(storage.self(), address, "127.0.0.1", new Entrance.Init()),
             clock);
     peers.setMemberId("id-" + storage.self());
-    var _ =
-        watcher.watch(
-            peers.files(),
-            () -> {
-              peers.reload();
-              return peers;
-            });
+    watcher.watch(
+        peers.files(),
+        () -> {
+          peers.reload();
+          return peers;
+        });
     OldCaClients oldClients = new OldCaClients(clock);
     clients =
         new ClientCertificates(

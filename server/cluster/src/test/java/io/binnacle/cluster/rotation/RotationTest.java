@@ -77,7 +77,7 @@ class RotationTest {
 
   private void allEnter(String... phases) throws Exception {
     for (String phase : phases) {
-      var _ = a.order(phase);
+      a.order(phase);
       a.catchUp();
       b.catchUp();
     }
@@ -148,7 +148,7 @@ class RotationTest {
     for (String phase : List.of("start", "switch", "finish")) {
       assertThat(a.connectsTo(b)).isTrue();
       assertThat(a.accepts(removed.certificates("admin"))).isTrue();
-      var _ = a.order(phase);
+      a.order(phase);
       a.catchUp();
       assertAcceptEachOther(a, b);
       b.catchUp();
@@ -170,7 +170,7 @@ class RotationTest {
   void phaseWaitsForEveryServerAndReportsWhichOne() throws Exception {
     assertRefused(() -> a.order("switch"), "no rotation is in progress");
     running.put("b", false);
-    var _ = a.order("start");
+    a.order("start");
     a.step();
     // Its files are written, but the server does not use them yet.
     assertRefused(() -> a.order("switch"), "yet: a (it has not confirmed yet");
@@ -179,14 +179,14 @@ class RotationTest {
     assertRefused(() -> a.order("finish"), "rotate switch\" first");
 
     start("b").catchUp();
-    var _ = a.order("switch");
+    a.order("switch");
     a.catchUp();
     assertRefused(() -> a.order("finish"), "do not use the new CAs yet: b (");
     assertRefused(() -> a.order("start"), "is not finished");
     assertRefused(() -> a.order("cancel"), "can only be finished");
 
     start("b").catchUp();
-    var _ = a.order("finish");
+    a.order("finish");
     a.catchUp();
     assertRefused(() -> a.order("start"), "have not finished the previous rotation: b (");
   }
@@ -209,7 +209,7 @@ class RotationTest {
     Path file = b.pki.resolve("ca.crt");
     String own = Files.readString(file);
     Files.writeString(file, own + Files.readString(b.pki.resolve("front-proxy-ca.crt")));
-    var _ = a.order("start");
+    a.order("start");
     a.catchUp();
     assertThatThrownBy(b::step).hasMessageContaining("has several certificates");
     assertRefused(() -> a.order("switch"), "b (" + file + ": has several certificates");
@@ -235,7 +235,7 @@ class RotationTest {
   void aCanceledRotationLeavesTheFilesAsTheyWere() throws Exception {
     Map<String, String> before = SharedPkiFiles.read(a.pki);
     String kubeconfig = Files.readString(a.pki.resolveSibling("admin.kubeconfig"));
-    var _ = a.order("start");
+    a.order("start");
     a.catchUp();
     allEnter("cancel");
     assertThat(readyServers(a.status())).containsExactly("a", "b");
@@ -303,7 +303,7 @@ class RotationTest {
     RotatingServer restored = start("a");
     restored.catchUp();
     assertThat(restored.status().text("phase")).contains("switched");
-    var _ = restored.order("finish");
+    restored.order("finish");
     restored.catchUp();
     assertThat(restored.certificates("ca")).hasSize(1);
   }
@@ -317,7 +317,7 @@ class RotationTest {
     restored.catchUp();
     assertThat(SharedPkiFiles.read(restored.pki)).isEqualTo(before);
     assertThat(restored.status().text("phase")).contains("none");
-    var _ = restored.order("start");
+    restored.order("start");
     restored.catchUp();
     assertThat(readyServers(restored.status())).containsExactly("restored");
   }

@@ -53,9 +53,8 @@ class StoredRotationTest {
     try (ReferenceStore store = new ReferenceStore(System::nanoTime, Duration.ZERO);
         Metrics metrics = new Metrics()) {
       store.start();
-      var _ =
-          store.commit(
-              Commit.create(Bytes.utf8("/binnacle/rotation"), Bytes.utf8(sample("record.json"))));
+      store.commit(
+          Commit.create(Bytes.utf8("/binnacle/rotation"), Bytes.utf8(sample("record.json"))));
       FakeMember member = new FakeMember("a", store, Map.of("a", true));
       new RotatingServer(data, member, Clock.fixed(STARTED, ZoneOffset.UTC), metrics.meters("file"))
           .catchUp();

@@ -140,7 +140,7 @@ public final class ServerBootstrap {
           new ArrayList<>(runtime.names().certificateNames(systemObjects.serviceAddress()));
       names.add(stored.get());
       // The server reloads the certificate.
-      var _ = Pki.open(options.pkiDirectory(), names, runtime.clock());
+      Pki.open(options.pkiDirectory(), names, runtime.clock());
     }
   }
 

@@ -138,8 +138,7 @@ public final class ConfiguredEncryption {
   /// @throws SpiException naming the file and what is wrong
   public static void check(EncryptionOptions options) throws SpiException {
     if (options.configurationFile().isPresent()) {
-      var _ =
-          read(options.configurationFile().get(), options.keyProvider().map(ExtensionChoice::name));
+      read(options.configurationFile().get(), options.keyProvider().map(ExtensionChoice::name));
     }
   }
 

@@ -54,7 +54,7 @@ public final class ControllerChecks {
   /// Fails as [#atStartup] does, but logs nothing.
   public void quietly() throws SpiException {
     for (ExtensionChoice choice : configured()) {
-      var _ = extensions.checkController(choice, NOT_RUNNING);
+      extensions.checkController(choice, NOT_RUNNING);
     }
   }
 
@@ -72,7 +72,7 @@ public final class ControllerChecks {
       }
       notes.addAll(report.notes());
       try {
-        var _ = extensions.createController(choice, NOT_RUNNING);
+        extensions.createController(choice, NOT_RUNNING);
       } catch (SpiException e) {
         // Controllers default to the server's own keys, which the first startup creates.
         if (!String.valueOf(e.getMessage()).contains(serverKeys.toString())) {

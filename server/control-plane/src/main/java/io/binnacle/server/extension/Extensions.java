@@ -135,7 +135,7 @@ public final class Extensions implements AutoCloseable {
     for (ExtensionChoice choice : options.resources().apis()) {
       apis.add(named(choice, createApi(choice, _ -> Decision.noOpinion())));
     }
-    var _ = ApiDeclarations.of(apis, options.kubernetes().completeCatalog());
+    ApiDeclarations.of(apis, options.kubernetes().completeCatalog());
   }
 
   /// Starts the API extensions that a server with these controllers serves.

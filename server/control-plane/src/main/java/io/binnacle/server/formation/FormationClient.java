@@ -90,7 +90,7 @@ public final class FormationClient implements FormationNetwork {
         call = ClusterSecret.read(secretFile).call(request);
       } catch (SpiException unusable) {
         // Only to see whether a server runs there.
-        var _ = post(server, new byte[0], deadline);
+        post(server, new byte[0], deadline);
         return lacksSecret(String.valueOf(unusable.getMessage()));
       }
       CompleteResponse response = post(server, call.request(), deadline);

@@ -203,8 +203,8 @@ public final class ServerLifecycle {
         .name("stop-after-failure")
         .start(() -> stop(/* requested= */ false));
     // The failed plugin may never finish closing.
-    var _ = ready.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    var _ = stopped.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    ready.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    stopped.completeOnTimeout(false, FAILED_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /// Waits until the server has stopped.
@@ -246,7 +246,7 @@ public final class ServerLifecycle {
 
   private static boolean endsBy(Deadline deadline, Future<?> closing) throws InterruptedException {
     try {
-      var _ = closing.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+      closing.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
       return true;
     } catch (ExecutionException e) {
       throw ThreadFailures.rethrow(e.getCause() == null ? e : e.getCause());

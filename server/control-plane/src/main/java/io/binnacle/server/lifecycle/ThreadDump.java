@@ -34,12 +34,11 @@ public final class ThreadDump {
   /// continues in the background.
   public static void log(String reason) {
     try {
-      var _ =
-          Thread.ofPlatform()
-              .daemon()
-              .name("thread-dump")
-              .start(() -> new ThreadDump().write(reason))
-              .join(MAX_WAIT);
+      Thread.ofPlatform()
+          .daemon()
+          .name("thread-dump")
+          .start(() -> new ThreadDump().write(reason))
+          .join(MAX_WAIT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -46,18 +46,18 @@ public record ServerCertificates(
   /// @throws SpiException naming the file that cannot be used
   public static void check(CertificateOptions options) throws SpiException {
     if (options.clientAuthorities().isPresent()) {
-      var _ = PemFile.read(options.clientAuthorities().get()).certificates();
+      PemFile.read(options.clientAuthorities().get()).certificates();
     }
     if (options.serving().isPresent()) {
-      var _ = read(options.serving().get());
+      read(options.serving().get());
     }
     for (NamedCertificate named : options.named()) {
-      var _ = read(named.files());
+      read(named.files());
     }
     if (options.tokenKey().isPresent()) {
-      var _ = ServiceAccountKeys.read(options.tokenKey().get(), options.tokenPublicKeys());
+      ServiceAccountKeys.read(options.tokenKey().get(), options.tokenPublicKeys());
     } else {
-      var _ = ServiceAccountKeys.readPublicKeys(options.tokenPublicKeys());
+      ServiceAccountKeys.readPublicKeys(options.tokenPublicKeys());
     }
   }
 

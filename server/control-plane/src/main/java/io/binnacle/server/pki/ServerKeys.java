@@ -72,13 +72,12 @@ public record ServerKeys(
 
   private static void reloadOnChange(List<Path> files, Reload reload, FileWatcher watcher)
       throws SpiException {
-    var _ =
-        watcher.watch(
-            files,
-            () -> {
-              reload.run();
-              return files;
-            });
+    watcher.watch(
+        files,
+        () -> {
+          reload.run();
+          return files;
+        });
   }
 
   /// Writes `DATA/admin.kubeconfig` for a server that listens at this address.

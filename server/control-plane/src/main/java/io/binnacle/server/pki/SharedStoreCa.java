@@ -90,10 +90,9 @@ public final class SharedStoreCa {
   /// would miss a rotation, and lock the servers out after a return to a shared store.
   static void forgetUnlessShared(StorageBackend storage) throws StorageException {
     if (!isShared(storage) && InternalKeys.localRevision(storage.store(), KEY) > 0) {
-      var _ =
-          storage
-              .store()
-              .commit(new Commit(List.of(), List.of(new Change.Delete(KEY)), Deadline.usual()));
+      storage
+          .store()
+          .commit(new Commit(List.of(), List.of(new Change.Delete(KEY)), Deadline.usual()));
     }
   }
 
@@ -181,7 +180,7 @@ public final class SharedStoreCa {
       return;
     }
     Change put = new Change.Put(KEY, own.value(), 0);
-    var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+    storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
     if (before.filter(own::hasNoneOf).isPresent()) {
       LOG.atWarn()
           .addKeyValue("formerLeader", before.get().server())

@@ -39,7 +39,7 @@ public final class Tracing {
   /// @throws SpiException naming the file, when it cannot be used
   public static void check(Optional<Path> file) throws SpiException {
     if (file.isPresent()) {
-      var _ = ObjectFile.read(file.get(), TracingConfiguration::of);
+      ObjectFile.read(file.get(), TracingConfiguration::of);
     }
   }
 }

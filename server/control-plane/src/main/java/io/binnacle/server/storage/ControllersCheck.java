@@ -35,7 +35,7 @@ final class ControllersCheck {
               + " to enable them, or always with --controllers='-*' --scheduler=false --nodes=0");
     }
     if (!hasObjects || controllers.includes(GARBAGE_COLLECTOR)) {
-      var _ = StoreRetries.whileUnavailable(() -> ControllersMarker.put(store));
+      StoreRetries.whileUnavailable(() -> ControllersMarker.put(store));
     }
   }
 }

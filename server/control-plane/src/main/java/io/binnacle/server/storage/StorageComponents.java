@@ -1,8 +1,8 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.server.formation.ServerFormation;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.encryption.Encryption;
+import io.binnacle.server.formation.ServerFormation;
 import io.binnacle.server.pki.ServerRotation;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.StorageBackend;
@@ -35,6 +35,6 @@ public record StorageComponents(
   }
 
   public void awaitQuorum() throws StorageException, InterruptedException {
-    var _ = StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
+    StoreRetries.whileUnavailable(() -> backend.store().revision(Consistency.LINEARIZABLE));
   }
 }

@@ -37,14 +37,13 @@ final class VersionCheck {
     }
     if (!wanted.equals(options.release())) {
       // Settings that do not fit the version must fail while another one can still be chosen.
-      var _ = options.forRelease(wanted, _ -> {});
+      options.forRelease(wanted, _ -> {});
     }
-    var _ =
-        StoreRetries.whileUnavailable(
-            () -> {
-              VersionRecord.propose(store, wanted);
-              return wanted;
-            });
+    StoreRetries.whileUnavailable(
+        () -> {
+          VersionRecord.propose(store, wanted);
+          return wanted;
+        });
   }
 
   /// Must precede the first use of an object.

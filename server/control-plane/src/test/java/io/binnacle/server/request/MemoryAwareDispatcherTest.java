@@ -27,7 +27,7 @@ class MemoryAwareDispatcherTest {
   private static final Response DONE = new Response.Content(200, "", new byte[0]);
 
   private static Response readBody(OperationRequest request) {
-    var _ = request.body().withDeadline(Deadline.usual()).read();
+    request.body().withDeadline(Deadline.usual()).read();
     return DONE;
   }
 

@@ -61,7 +61,7 @@ class FilePollingTest {
     time.allowStandby();
     system.advance(Duration.ofMinutes(1));
     BackgroundTasks tasks = new BackgroundTasks();
-    var _ = tasks.start("file-watcher", new FilePolling(watcher, time));
+    tasks.start("file-watcher", new FilePolling(watcher, time));
     return tasks;
   }
 }

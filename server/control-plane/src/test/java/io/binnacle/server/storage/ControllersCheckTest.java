@@ -40,7 +40,7 @@ class ControllersCheckTest {
   }
 
   private void put(String key, String value) throws Exception {
-    var _ = InternalKeys.put(store, Bytes.utf8(key), Bytes.utf8(value));
+    InternalKeys.put(store, Bytes.utf8(key), Bytes.utf8(value));
   }
 
   private void assertStartsByDefault() {

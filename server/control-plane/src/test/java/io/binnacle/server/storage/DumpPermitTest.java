@@ -35,7 +35,7 @@ class DumpPermitTest {
             """);
     try (ReferenceStore store = new ReferenceStore(System::nanoTime, Duration.ZERO)) {
       store.start();
-      var _ = InternalKeys.put(store, Bytes.utf8(existing), Bytes.utf8("{}"));
+      InternalKeys.put(store, Bytes.utf8(existing), Bytes.utf8("{}"));
 
       DumpPermit.grantIfNew(
           store, StartupManifests.readUnchecked(List.of(dump)).checkedFor(BuiltInApis.defaults()));

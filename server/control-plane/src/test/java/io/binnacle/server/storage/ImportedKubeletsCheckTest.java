@@ -27,9 +27,7 @@ class ImportedKubeletsCheckTest {
     try (var store = new ReferenceStore(System::nanoTime, Duration.ZERO)) {
       store.start();
       ImportedKubeletsCheck.run(store, defaults, none);
-      var _ =
-          InternalKeys.put(
-              store, Bytes.utf8("/binnacle/no-simulation-by-default"), Bytes.utf8("true"));
+      InternalKeys.put(store, Bytes.utf8("/binnacle/no-simulation-by-default"), Bytes.utf8("true"));
 
       assertThatThrownBy(() -> ImportedKubeletsCheck.run(store, defaults, none))
           .hasMessageContaining("--kubelet-insecure-tls");

@@ -53,9 +53,9 @@ final class ResponseDecoder {
   static void requireSuccess(Response response) throws ApiFailure {
     boolean succeeded = response.status() / 100 == 2;
     if (succeeded && response instanceof Response.Proxied proxied) {
-      var _ = readLimited(proxied.body());
+      readLimited(proxied.body());
     } else if (!succeeded || !(response instanceof Response.Content)) {
-      var _ = decode(response);
+      decode(response);
     }
   }
 

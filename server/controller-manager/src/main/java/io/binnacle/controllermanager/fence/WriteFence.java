@@ -34,12 +34,11 @@ public interface WriteFence {
   default TaskScope guardTasks(TaskScope scope) {
     return work -> {
       RequestContext fenced = FencedStore.bind(this);
-      var _ =
-          fenced.call(
-              () -> {
-                scope.run(starter -> work.run(task -> starter.start(() -> fenced.run(task))));
-                return true;
-              });
+      fenced.call(
+          () -> {
+            scope.run(starter -> work.run(task -> starter.start(() -> fenced.run(task))));
+            return true;
+          });
     };
   }
 }

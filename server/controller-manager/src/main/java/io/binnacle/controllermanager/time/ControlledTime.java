@@ -177,7 +177,7 @@ public final class ControlledTime implements ServerTime {
   public void pause(Duration longest) throws InterruptedException {
     pauseLock.lockInterruptibly();
     try {
-      var _ = pauseEnd.awaitNanos(longest.toNanos());
+      pauseEnd.awaitNanos(longest.toNanos());
     } finally {
       pauseLock.unlock();
     }
@@ -354,8 +354,8 @@ public final class ControlledTime implements ServerTime {
     Moment moment = new Moment(nanoTime() + duration.toNanos(), new CompletableFuture<>());
     Runnable registration = register(moment);
     // The registration ends after the action, so that the action still counts as work.
-    var _ = moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
-    var _ = moment.reached().completeOnTimeout(null, duration.toNanos(), TimeUnit.NANOSECONDS);
+    moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
+    moment.reached().completeOnTimeout(null, duration.toNanos(), TimeUnit.NANOSECONDS);
     return moment::runDue;
   }
 
@@ -397,7 +397,7 @@ public final class ControlledTime implements ServerTime {
       lock.lockInterruptibly();
       try {
         while (!isOver && due - nanoTime() > 0) {
-          var _ = woken.awaitNanos(due - nanoTime());
+          woken.awaitNanos(due - nanoTime());
         }
       } finally {
         lock.unlock();

@@ -128,16 +128,14 @@ class LoopbackClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"system:node", "a b", "a?watch=true", "a#b", "*", "...", "é+;"})
   void keepsNamesThatRbacAllows(String name) throws Exception {
-    var _ =
-        client.fetch(
-            new GroupVersionResource("rbac", "v1", "roles"), new ObjectKey("ns", name), "");
+    client.fetch(new GroupVersionResource("rbac", "v1", "roles"), new ObjectKey("ns", name), "");
     assertThat(sent.getFirst().path()).isEqualTo("/apis/rbac/v1/namespaces/ns/roles/" + name);
     assertThat(sent.getFirst().query().text()).isEmpty();
   }
 
   @Test
   void listsACustomMetricOfAllPodsWithAnEscapedSelector() throws Exception {
-    var _ = client.fetchAll(new GroupVersionResource("m", "v1", "pods/*/rps"), "ns", "a&watch=1#");
+    client.fetchAll(new GroupVersionResource("m", "v1", "pods/*/rps"), "ns", "a&watch=1#");
     assertThat(sent.getFirst().path()).isEqualTo("/apis/m/v1/namespaces/ns/pods/*/rps");
     assertThat(sent.getFirst().query().text()).isEqualTo("labelSelector=a%26watch%3D1%23");
   }

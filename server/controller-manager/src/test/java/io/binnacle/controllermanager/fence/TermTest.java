@@ -112,7 +112,7 @@ class TermTest {
   @Test
   void leasesHaveIndependentTerms() throws Exception {
     Term jobs = begin("a");
-    var _ = begin(TermKey.ofLease("scheduler", candidate("b")));
+    begin(TermKey.ofLease("scheduler", candidate("b")));
     assertAccepted(jobs, "/pod");
   }
 
@@ -144,15 +144,15 @@ class TermTest {
         };
     Term term = begin(TermKey.ofLease("jobs", new TermKey.Candidate("a", full, isLeader::get)));
     assertAccepted(term, "/pod");
-    var _ = begin("b");
+    begin("b");
     assertRejected(term, create("/another"));
   }
 
   /// Every later release must write these keys to depose a server of this one.
   @Test
   void theKeysHoldTheNameOfTheServer() throws Exception {
-    var _ = begin("a");
-    var _ = begin(TermKey.ofServerControllers(candidate("b")));
+    begin("a");
+    begin(TermKey.ofServerControllers(candidate("b")));
     assertThat(read("/binnacle/terms/leases/jobs").orElseThrow().value().utf8()).isEqualTo("a");
     assertThat(read("/binnacle/terms/server-controllers").orElseThrow().value().utf8())
         .isEqualTo("b");
@@ -180,7 +180,7 @@ class TermTest {
   @Test
   void aFenceAppliesToTheTasksOfItsScopeAndToNothingElse() throws Exception {
     Term old = begin("a");
-    var _ = begin("b");
+    begin("b");
     Store fenced = new FencedStore(store);
     old.guardTasks(new VirtualThreadScope(ServerTime.system()))
         .run(
@@ -188,7 +188,7 @@ class TermTest {
                 tasks.start(
                     () -> {
                       try {
-                        var _ = fenced.commit(create("/pod"));
+                        fenced.commit(create("/pod"));
                       } catch (StorageException | ApiException rejected) {
                         // The assertions below cover the outcome.
                       }
@@ -201,7 +201,7 @@ class TermTest {
   @Test
   void theFenceFollowsARequestToALargeStack() throws Exception {
     Term old = begin("a");
-    var _ = begin("b");
+    begin("b");
     Function<Commit, Throwable> write =
         old.guard(
             commit ->

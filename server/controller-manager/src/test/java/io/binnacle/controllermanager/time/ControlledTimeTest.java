@@ -114,23 +114,22 @@ class ControlledTimeTest {
     AtomicInteger calls = new AtomicInteger();
     ControlledTime.WorkSource source = time.newWorkSource();
     // Runs while `advance` waits for the end of the source's work.
-    var _ =
-        time.register(
-            new TimedWork() {
-              private OptionalLong due = OptionalLong.of(time.nanoTime());
+    time.register(
+        new TimedWork() {
+          private OptionalLong due = OptionalLong.of(time.nanoTime());
 
-              @Override
-              public OptionalLong nextDue() {
-                return due;
-              }
+          @Override
+          public OptionalLong nextDue() {
+            return due;
+          }
 
-              @Override
-              public void runDue() {
-                due = OptionalLong.empty();
-                time.callAfter(hour, calls::incrementAndGet);
-                source.end();
-              }
-            });
+          @Override
+          public void runDue() {
+            due = OptionalLong.empty();
+            time.callAfter(hour, calls::incrementAndGet);
+            source.end();
+          }
+        });
     time.advance(hour);
     assertThat(calls).hasValue(1);
   }
@@ -194,8 +193,8 @@ class ControlledTimeTest {
   @Test
   void everythingHappensAtItsTimeAndInItsOrder() {
     List<String> log = new CopyOnWriteArrayList<>();
-    var _ = time.register(new Schedule("a", Duration.ofMinutes(20), log));
-    var _ = time.register(new Schedule("b", Duration.ofMinutes(25), log));
+    time.register(new Schedule("a", Duration.ofMinutes(20), log));
+    time.register(new Schedule("b", Duration.ofMinutes(25), log));
     time.advance(Duration.ofMinutes(61));
     assertThat(log).containsExactly("a20", "b25", "a40", "b50", "a60", "a advanced", "b advanced");
   }
@@ -203,8 +202,8 @@ class ControlledTimeTest {
   @Test
   void timersRunInTheirOrderUnlessTheyAreCanceled() {
     List<String> log = new CopyOnWriteArrayList<>();
-    var _ = time.schedule(Duration.ofHours(3), () -> log.add("third"));
-    var _ = time.schedulePeriodic(Duration.ofHours(1), () -> log.add("first"));
+    time.schedule(Duration.ofHours(3), () -> log.add("third"));
+    time.schedulePeriodic(Duration.ofHours(1), () -> log.add("first"));
     time.schedule(Duration.ofHours(2), () -> log.add("canceled")).run();
     Runnable late = time.schedule(Duration.ofSeconds(Long.MAX_VALUE), () -> log.add("never"));
     time.advance(Duration.ofHours(4));
@@ -215,7 +214,7 @@ class ControlledTimeTest {
   @Test
   void aTimerRunsWhenTheRestOfItsDelayHasPassedAfterAnAdvance() throws Exception {
     CountDownLatch done = new CountDownLatch(1);
-    var _ = time.schedule(Duration.ofHours(1).plusMillis(50), done::countDown);
+    time.schedule(Duration.ofHours(1).plusMillis(50), done::countDown);
     time.advance(Duration.ofHours(1));
     assertThat(done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }

@@ -93,7 +93,7 @@ class HeartbeatPauseTest {
   void aDeadlineIsKeptAndFindsAFreshHeartbeat() {
     time.allowStandby();
     AtomicInteger seen = new AtomicInteger(-1);
-    var _ = time.schedule(INTERVAL.multipliedBy(3), () -> seen.set(heartbeats.get()));
+    time.schedule(INTERVAL.multipliedBy(3), () -> seen.set(heartbeats.get()));
     letPass(10);
     assertThat(seen).hasValue(1);
     assertThat(heartbeats).hasValue(1);
@@ -114,7 +114,7 @@ class HeartbeatPauseTest {
     ControlledTime server = new ControlledTime(Duration.ZERO, passingOnlyByAdvances());
     server.allowStandby();
     CompletableFuture<ServerTime.Work> heartbeat = new CompletableFuture<>();
-    var _ = server.schedulePeriodic(INTERVAL, () -> heartbeat.complete(server.beginWork()));
+    server.schedulePeriodic(INTERVAL, () -> heartbeat.complete(server.beginWork()));
     letPass(1);
     FutureTask<ServerTime.Work> client = new FutureTask<>(server::beginUse);
     Thread.startVirtualThread(client);

@@ -42,8 +42,7 @@ public final class ReadYourWrites {
   /// Waits for one resource, including its conversion webhook.
   void await(ResourceDefinition resource, Deadline deadline) {
     try {
-      var _ =
-          store.snapshot(resource, new ListVersion.NotOlderThan(newestRevision.get()), deadline);
+      store.snapshot(resource, new ListVersion.NotOlderThan(newestRevision.get()), deadline);
     } catch (ApiException behind) {
       // The view shows what the cache has.
     }

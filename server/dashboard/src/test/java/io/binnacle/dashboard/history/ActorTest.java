@@ -75,7 +75,7 @@ class ActorTest {
 
   @Test
   void anEventDoesNotReplaceAKnownActor() {
-    var _ = deletions.add(TestRevisions.of("Widget", "{metadata: {uid: o}}", "-"));
+    deletions.add(TestRevisions.of("Widget", "{metadata: {uid: o}}", "-"));
     assertThat(add("Pod", OWNED, "-")).isEqualTo("garbage-collector?");
     String event =
         "{reason: SuccessfulDelete, involvedObject: {uid: o}, message: Deleted pod p, reportingComponent: r}";
@@ -103,7 +103,7 @@ class ActorTest {
   void theGarbageCollectorFollowsTheOwnersDeletion(
       String uid, String ownerAfter, boolean isNamespaceActive, String expected) {
     DeletionActors actors = new DeletionActors(isNamespaceActive);
-    var _ = actors.add(TestRevisions.of("Widget", "{metadata: {uid: " + uid + "}}", ownerAfter));
+    actors.add(TestRevisions.of("Widget", "{metadata: {uid: " + uid + "}}", ownerAfter));
     Revision deletion = TestRevisions.of("Pod", OWNED, "-");
     assertThat(actor(deletion, actors.add(deletion))).isEqualTo(expected);
   }
@@ -125,7 +125,7 @@ class ActorTest {
     String event =
         "{reason: %s, involvedObject: {uid: %s}, message: '%s', source: {component: reporter}}"
             .formatted(reason, uid, message);
-    var _ = deletions.addEvent(Bytes.utf8(TestRevisions.object(event).toJson()));
+    deletions.addEvent(Bytes.utf8(TestRevisions.object(event).toJson()));
     assertThat(actor(deletion, request)).isEqualTo(expected);
   }
 }

@@ -42,7 +42,7 @@ final class BlockingQueries {
           return result.get();
         }
         client.start(signal::wake);
-        var _ = signal.await(deadline.remaining());
+        signal.await(deadline.remaining());
       }
     }
   }

@@ -157,7 +157,7 @@ public final class KeySpace {
   /// Removes the keys of deleted ranges and the lock, unless somebody else has done it.
   private void open(long stateRevision, KeySpaceState state) throws StorageException {
     if (new DeletedRangeSweep(store, stateRevision).run(state.deletedRanges())) {
-      var _ = replaceState(stateRevision, state.opened(), Deadline.usual());
+      replaceState(stateRevision, state.opened(), Deadline.usual());
     }
   }
 

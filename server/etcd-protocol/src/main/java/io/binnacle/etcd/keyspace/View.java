@@ -92,7 +92,7 @@ public final class View {
 
   /// Returns this view if the caller is any user, or need not be one.
   public View forUser() throws EtcdException {
-    var _ = permissions();
+    permissions();
     return this;
   }
 

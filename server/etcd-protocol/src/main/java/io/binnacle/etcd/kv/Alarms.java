@@ -155,7 +155,7 @@ public final class Alarms {
     }
     permissions.requireAdmin();
     if (action == AlarmRequest.AlarmAction.ACTIVATE && namesType) {
-      var _ = activate(view, mutation, alarm);
+      activate(view, mutation, alarm);
       return List.of(alarm);
     }
     if (action == AlarmRequest.AlarmAction.DEACTIVATE && active.remove(alarm)) {

@@ -71,13 +71,12 @@ public final class ClientLeases {
     if (request.getTTL() > MAX_SECONDS) {
       throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
     }
-    var _ =
-        keySpace.readLocalFirst(
-            caller,
-            view -> {
-              Alarms.requireSpace(view);
-              return view.forUser();
-            });
+    keySpace.readLocalFirst(
+        caller,
+        view -> {
+          Alarms.requireSpace(view);
+          return view.forUser();
+        });
     return alarms.withinQuota(caller, RECORD_BYTES, View::forUser, () -> create(request));
   }
 
@@ -123,7 +122,7 @@ public final class ClientLeases {
     for (Consistency consistency : List.of(Consistency.LOCAL, Consistency.LINEARIZABLE)) {
       try {
         LeaseRecord lease = keySpace.read(caller, consistency, view -> writable(view, id));
-        var _ = storage.leases().keepAlive(lease.storeLeaseId());
+        storage.leases().keepAlive(lease.storeLeaseId());
         response.setTTL(lease.seconds());
         break;
       } catch (EtcdException e) {

@@ -117,7 +117,7 @@ public final class KeyValues {
             chunk.addKvs(keyValue);
             return sent.incrementAndGet() < wanted;
           };
-      var _ = start.keys().visit(query.range(), query.needsKeysOnly(), addToChunk);
+      start.keys().visit(query.range(), query.needsKeysOnly(), addToChunk);
       chunk.setMore(wanted < count);
     }
     sink.send(chunk.setCount(count).setHeader(headers.at(start.newestRevision())).build());

@@ -207,7 +207,7 @@ public final class AuthService {
   private ByteString hash(GrpcCall<?> call, ByteString password, String hashed)
       throws EtcdException, StorageException {
     // Only admins get to use the processor for it.
-    var _ = keySpace.readLocalFirst(call.caller(), AuthService::forAdmin);
+    keySpace.readLocalFirst(call.caller(), AuthService::forAdmin);
     if (hashed.isEmpty()) {
       return Passwords.hash(password, random);
     }

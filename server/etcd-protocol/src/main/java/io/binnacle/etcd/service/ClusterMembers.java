@@ -64,7 +64,7 @@ public final class ClusterMembers {
         if (members().size() > 1) {
           if (!publishedUrl(self).equals(Optional.of(clientUrl))) {
             Change put = new Change.Put(StoreKeys.member(self), Bytes.utf8(clientUrl), 0);
-            var _ = storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+            storage.store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
           }
           return;
         }
@@ -144,7 +144,7 @@ public final class ClusterMembers {
     change(membership -> membership.remove(member.id()), EtcdError.NOT_ENOUGH_MEMBERS);
     Change deletion = new Change.Delete(StoreKeys.member(member.id()));
     if (!member.id().equals(self)) {
-      var _ = storage.store().commit(new Commit(List.of(), List.of(deletion), Deadline.usual()));
+      storage.store().commit(new Commit(List.of(), List.of(deletion), Deadline.usual()));
     }
   }
 

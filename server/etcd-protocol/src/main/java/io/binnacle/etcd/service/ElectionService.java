@@ -119,7 +119,7 @@ public final class ElectionService {
       throws EtcdException, StorageException {
     WaitQueue queue = new WaitQueue(keys, changes, call, request.getName());
     try (ChangeSignal signal = new ChangeSignal(changes, queue.range())) {
-      var _ = call.onEnd(signal::wake);
+      call.onEnd(signal::wake);
       long seen = 0;
       KeyValue sent = KeyValue.getDefaultInstance();
       for (long changed = ChangeSignal.ANY_REVISION;

@@ -151,14 +151,13 @@ public final class MaintenanceService {
           view.permissions().requireAdmin();
           Revision keys = view.keysAt(revision);
           CRC32C hash = new CRC32C();
-          var _ =
-              keys.visit(
-                  KeyRange.all(),
-                  /* keysOnly= */ false,
-                  entry -> {
-                    hash.update(Messages.keyValue(entry).toByteArray());
-                    return true;
-                  });
+          keys.visit(
+              KeyRange.all(),
+              /* keysOnly= */ false,
+              entry -> {
+                hash.update(Messages.keyValue(entry).toByteArray());
+                return true;
+              });
           long compacted = view.state().compactedRevision();
           HashKVResponse.Builder response =
               HashKVResponse.newBuilder()

@@ -101,7 +101,7 @@ final class SnapshotCall {
 
   private EtcdSnapshot state(View view) throws EtcdException, StorageException {
     // A backup job with another certificate must fail, and not save a file without the objects.
-    var _ = view.forOperator();
+    view.forOperator();
     List<Entry> objects = keySpace.sharesStore() ? list(StoreKeys.OBJECTS, view) : List.of();
     return SnapshotExport.fromStore(
         new StoreState(view.revision(), list(StoreKeys.ROOT, view), leaseMillis(objects)), objects);

@@ -114,7 +114,7 @@ final class WaitQueue {
     KeyValue existing = response.getResponses(0).getResponseRange().getKvs(0);
     if (!existing.getValue().equals(value)) {
       TxnRequest update = ifCreatedAt(key, existing.getCreateRevision()).addSuccess(put).build();
-      var _ = keys.transaction(call.caller(), update);
+      keys.transaction(call.caller(), update);
     }
     return existing.getCreateRevision();
   }
@@ -153,7 +153,7 @@ final class WaitQueue {
           ifCreatedAt(predecessor.getKey(), predecessor.getCreateRevision()).build();
       if (keys.transaction(call.caller(), stillThere).getSucceeded()) {
         Runnable forget = call.onEnd(signal::wake);
-        var _ = signal.await(RECHECK_INTERVAL);
+        signal.await(RECHECK_INTERVAL);
         forget.run();
       }
     }
@@ -162,7 +162,7 @@ final class WaitQueue {
 
   private void leave(ByteString key, long createRevision) {
     try {
-      var _ = keys.transaction(call.caller(), deletion(key, createRevision));
+      keys.transaction(call.caller(), deletion(key, createRevision));
     } catch (EtcdException | StorageException e) {
       LOG.atDebug()
           .setCause(e)

@@ -50,7 +50,7 @@ public final class WatchService {
   private void watch(GrpcCall<WatchRequest> call) throws EtcdException, StorageException {
     try (RequestMemory queued = call.caller().openMemory(memory);
         WatchStream stream = new WatchStream(keySpace, changes, headers, call.caller(), queued)) {
-      var _ = call.onEnd(stream::close);
+      call.onEnd(stream::close);
       start("etcd-watch-send", call, () -> stream.send(call::sendWhenPossible, progressInterval));
       start("etcd-watch-catch-up", call, stream::catchUp);
       for (var request = call.receive(); request.isPresent(); request = call.receive()) {

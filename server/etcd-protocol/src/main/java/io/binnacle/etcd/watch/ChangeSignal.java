@@ -34,7 +34,7 @@ public final class ChangeSignal implements AutoCloseable {
   private void attachIfInterrupted() {
     if (interrupted) {
       interrupted = false;
-      var _ = dispatcher.attach(listener, Long.MAX_VALUE);
+      dispatcher.attach(listener, Long.MAX_VALUE);
     }
   }
 

@@ -104,8 +104,8 @@ class AuthTest {
   void aUserMayDoWhatItsRolesAllow() {
     TestClient alice = nobody.with("token", token("alice", "secret"));
     long lease = root.grant(0, 1000);
-    var _ = root.put(Requests.put("r1", "v").setLease(lease));
-    var _ = alice.put("a1", "v");
+    root.put(Requests.put("r1", "v").setLease(lease));
+    alice.put("a1", "v");
 
     assertThat(alice.list("r")).containsExactly("r1=v");
     assertThat(alice.range(Requests.get("a").setRangeEnd(bytes("c"))).getCount()).isEqualTo(1);

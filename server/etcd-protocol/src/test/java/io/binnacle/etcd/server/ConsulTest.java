@@ -184,7 +184,7 @@ class ConsulTest {
     var key = send(request("a/x?raw&index=2"));
     var prefix = send(request("a/y/?keys&index=5"));
     var missing = send(request("a/z?raw&index=5"));
-    var _ = etcd.put("other", "v");
+    etcd.put("other", "v");
     assertThat(get("a/x?raw&index=2&wait=0.05s")).isEqualTo("200 2 v");
     assertThat(get("a/?keys&separator=/&index=5&wait=50ms")).startsWith("200 5 ");
 

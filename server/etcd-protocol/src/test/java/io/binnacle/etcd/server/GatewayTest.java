@@ -59,7 +59,7 @@ class GatewayTest {
     server = cluster.startServer(cluster.store());
     insecureUrl = server.insecureUrl().orElseThrow();
     anonymous = JsonClient.insecure(insecureUrl);
-    var _ = cluster.store().commit(Commit.create(Bytes.utf8(SECRET), Bytes.utf8("secret")));
+    cluster.store().commit(Commit.create(Bytes.utf8(SECRET), Bytes.utf8("secret")));
   }
 
   @AfterEach
@@ -142,7 +142,7 @@ class GatewayTest {
     assertThat(anonymous.post("/v3/kv/deleterange", ALL_KEYS).body()).doesNotContain("deleted");
     assertThat(keys(anonymous)).isEmpty();
     try (TestClient grpc = TestClient.insecure(insecureUrl)) {
-      var _ = grpc.transaction(Requests.all(Requests.put("/a", "1")));
+      grpc.transaction(Requests.all(Requests.put("/a", "1")));
       assertThat(grpc.list("")).containsExactly("/a=1");
       assertThatThrownBy(() -> grpc.list("/registry/")).hasMessageContaining("permission denied");
     }

@@ -98,7 +98,7 @@ class KeyValuesTest {
             all(get("k").setSortOrderValue(9)), EtcdError.INVALID_SORT_OPTION);
     cases.forEach((request, error) -> assertRefused(error, () -> client.transaction(request)));
     assertThat(client.list("")).isEmpty();
-    var _ = client.put("k", "the key space is open again");
+    client.put("k", "the key space is open again");
   }
 
   @Test
@@ -168,10 +168,10 @@ class KeyValuesTest {
   @Test
   void theLockOfADeadMemberIsBroken() throws Exception {
     TestClient client = cluster.newMember();
-    var _ = client.put("a", "1");
+    client.put("a", "1");
     assertRefused(EtcdError.NO_LEADER, () -> memberThatDiesAfter(1).deletePrefix(""));
 
-    var _ = client.put("b", "2");
+    client.put("b", "2");
     assertThat(client.list("")).containsExactly("a=1", "b=2");
   }
 
@@ -179,7 +179,7 @@ class KeyValuesTest {
   void manyKeysAreDeletedAtOneRevisionEvenIfTheMemberDiesHalfway() throws Exception {
     TestClient client = cluster.newMember();
     long lease = client.grant(0, 3600);
-    var _ = client.put(put("k/z", "v").setLease(lease));
+    client.put(put("k/z", "v").setLease(lease));
     IntStream.range(0, 6).forEach(i -> client.transaction(Requests.hundredPuts("k/" + i + "/")));
     var watch = client.watch(Requests.watchPrefix(""));
 
@@ -194,7 +194,7 @@ class KeyValuesTest {
         .allMatch(event -> event.getKv().getModRevision() == deleted.getHeader().getRevision());
 
     client.revoke(lease);
-    var _ = client.put("k/5/5", "again");
+    client.put("k/5/5", "again");
     assertThat(Requests.events(watch.next())).containsExactly("k/5/5=again");
     assertThat(client.range(get("k/5/5")).getKvs(0).getVersion()).isEqualTo(1);
     assertThat(cluster.store().count(StoreKeys.KEYS, ReadOptions.latest())).isEqualTo(1);
@@ -207,10 +207,10 @@ class KeyValuesTest {
     for (int i = 0; i < 3; i++) {
       TxnRequest.Builder puts = Requests.hundredPuts("k/" + i);
       puts.getSuccessBuilderList().forEach(each -> each.getRequestPutBuilder().setLease(many));
-      var _ = client.transaction(puts);
+      client.transaction(puts);
     }
     long own = client.grant(0, 3600);
-    var _ = client.put(put("owner", "me").setLease(own));
+    client.put(put("owner", "me").setLease(own));
     AtomicInteger commits = new AtomicInteger();
     StorageBackend member =
         new ForwardingBackend(cluster.store()) {
@@ -255,7 +255,7 @@ class KeyValuesTest {
     assertRefused(EtcdError.NO_LEADER, () -> client.range(stale));
 
     cutOff.set(false);
-    var _ = client.put("k", "v");
+    client.put("k", "v");
     cutOff.set(true);
     assertThat(client.range(stale).getCount()).isEqualTo(1);
   }
@@ -265,7 +265,7 @@ class KeyValuesTest {
     cluster.quotaBytes = 1000;
     EtcdServer server = cluster.startServer(cluster.store());
     TestClient client = cluster.connect(server, TestCluster.ROOT);
-    var _ = client.put("a", "v".repeat(600));
+    client.put("a", "v".repeat(600));
     TestCluster.await(() -> server.bytesInUse() > 600);
 
     assertRefused(EtcdError.NO_SPACE, () -> client.put("b", "v".repeat(600)));
@@ -283,7 +283,7 @@ class KeyValuesTest {
             .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
             .setAlarm(AlarmType.NOSPACE)
             .setMemberID(active.getAlarms(0).getMemberID()));
-    var _ = client.put("b", "v".repeat(600));
+    client.put("b", "v".repeat(600));
   }
 
   @Test

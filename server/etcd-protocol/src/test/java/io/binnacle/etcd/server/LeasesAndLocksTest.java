@@ -61,8 +61,8 @@ class LeasesAndLocksTest {
     long lease = client.grant(-5, 1000);
     assertRefused(EtcdError.LEASE_EXISTS, () -> client.grant(-5, 10));
     Stream.of("a", "b", "c").forEach(key -> client.put(put(key, "v").setLease(lease)));
-    var _ = client.put("b", "without");
-    var _ = client.put(put("c", "still with").setIgnoreLease(true));
+    client.put("b", "without");
+    client.put(put("c", "still with").setIgnoreLease(true));
 
     assertThat(client.range(Requests.get("a")).getKvs(0).getLease()).isEqualTo(-5);
     assertThat(timeToLive(lease).getKeysList()).containsExactly(bytes("a"), bytes("c"));
@@ -90,7 +90,7 @@ class LeasesAndLocksTest {
 
   @Test
   void transactionsCompareLeases() {
-    var _ = client.put(put("k", "v").setLease(client.grant(7, 1000)));
+    client.put(put("k", "v").setLease(client.grant(7, 1000)));
     Compare.Builder compare =
         Compare.newBuilder().setKey(bytes("k")).setTargetValue(NewerFields.COMPARE_LEASE);
 

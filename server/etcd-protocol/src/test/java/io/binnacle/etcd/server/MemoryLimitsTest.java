@@ -164,7 +164,7 @@ class MemoryLimitsTest {
     TxnRequest.Builder deletions = TxnRequest.newBuilder();
     for (int i = 0; i < 100; i++) {
       Change put = new Change.Put(StoreKeys.key(Bytes.utf8("k" + i)), value, 0);
-      var _ = cluster.store().store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
+      cluster.store().store().commit(new Commit(List.of(), List.of(put), Deadline.usual()));
       deletions.addSuccess(
           operation(
               DeleteRangeRequest.newBuilder().setKey(bytes("k" + i)).setPrevKv(withPrevious)));

@@ -50,7 +50,7 @@ class RandomTransactionsTest {
   void responsesAndEventsMatchOneSerialOrder() throws Exception {
     try (TestCluster cluster = new TestCluster()) {
       List<TestClient> members = List.of(cluster.newMember(), cluster.newMember());
-      var _ = members.getFirst().grant(LEASE, 3600);
+      members.getFirst().grant(LEASE, 3600);
       WatchCreateRequest.Builder everything =
           Requests.watchPrefix("").setPrevKv(true).setStartRevision(1);
       var live = members.getFirst().watch(everything);

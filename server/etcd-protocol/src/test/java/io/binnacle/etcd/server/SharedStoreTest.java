@@ -43,8 +43,8 @@ class SharedStoreTest {
                     stored.leaseId()));
     server = cluster.startServer(cluster.store());
     stranger = cluster.connect(server, TestCluster.ROOT);
-    var _ = cluster.store().commit(Commit.create(SECRET, Bytes.utf8("secret")));
-    var _ = stranger.transaction(Requests.all(Requests.put("/a", "1"), Requests.put("/z", "2")));
+    cluster.store().commit(Commit.create(SECRET, Bytes.utf8("secret")));
+    stranger.transaction(Requests.all(Requests.put("/a", "1"), Requests.put("/z", "2")));
   }
 
   @AfterEach

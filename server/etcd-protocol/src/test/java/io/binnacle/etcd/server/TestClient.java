@@ -167,7 +167,7 @@ final class TestClient implements AutoCloseable {
 
   /// Calls a method whose response does not matter.
   void run(String method, MessageLite.Builder request) {
-    var _ = call(method, request, Empty.getDefaultInstance());
+    call(method, request, Empty.getDefaultInstance());
   }
 
   /// @return the revision

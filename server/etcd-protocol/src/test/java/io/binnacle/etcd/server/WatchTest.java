@@ -110,7 +110,7 @@ class WatchTest {
           .containsExactly("k" + i);
     }
     assertThat(stalled.next().getHeader().getRevision()).isEqualTo(revision);
-    var _ = client.put("k", "synced again");
+    client.put("k", "synced again");
     assertThat(events(stalled.next())).containsExactly("k=synced again");
   }
 
@@ -149,7 +149,7 @@ class WatchTest {
     var fragments =
         client.watch(watchPrefix("k").setPrevKv(true).setUnknownFields(Requests.field(8, 1)));
     var whole = client.watch(watchPrefix("k").setPrevKv(true));
-    var _ = client.deletePrefix("k");
+    client.deletePrefix("k");
 
     assertThat(List.of(fragments.next(), fragments.next()))
         .extracting(response -> events(response) + " " + response.getUnknownFields().hasField(7))

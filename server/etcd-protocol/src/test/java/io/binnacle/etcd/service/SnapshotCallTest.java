@@ -135,13 +135,12 @@ class SnapshotCallTest {
             .addUser(User.newBuilder().setName(ByteString.copyFromUtf8("app")).build())
             .grantRole("root", "root")
             .enable(new Random(1));
-    var _ =
-        keySpace.write(
-            ClientIdentity.SERVER,
-            (_, mutation) -> {
-              mutation.setAuth(auth);
-              return applied -> applied;
-            });
+    keySpace.write(
+        ClientIdentity.SERVER,
+        (_, mutation) -> {
+          mutation.setAuth(auth);
+          return applied -> applied;
+        });
 
     assertThatThrownBy(
             () -> call.run(new ClientIdentity("app", ObjectAccess.STORED, "", 0), responses::add))

@@ -41,7 +41,7 @@ interface OtlpClient {
     GrpcClient client = new GrpcClient(address, TIMEOUT);
     return request -> {
       try {
-        var _ = client.call("/opentelemetry.proto.collector.trace.v1.TraceService/Export", request);
+        client.call("/opentelemetry.proto.collector.trace.v1.TraceService/Export", request);
         return Optional.empty();
       } catch (GrpcException e) {
         return Optional.of(String.valueOf(e.getMessage()));

@@ -34,7 +34,7 @@ public final class SpanExporter {
   }
 
   public void add(Span span) {
-    var _ = waiting.offer(span);
+    waiting.offer(span);
   }
 
   /// Sends spans until interrupted, and then those that wait.

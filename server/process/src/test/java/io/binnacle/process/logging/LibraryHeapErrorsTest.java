@@ -15,9 +15,8 @@ class LibraryHeapErrorsTest {
     AtomicInteger reports = new AtomicInteger();
     LibraryHeapErrors errors = new LibraryHeapErrors("org.apache.ratis");
     errors.setAction(reports::incrementAndGet);
-    var _ =
-        errors.decide(
-            new LoggingEvent("", context.getLogger(logger), Level.ERROR, "ended", logged, null));
+    errors.decide(
+        new LoggingEvent("", context.getLogger(logger), Level.ERROR, "ended", logged, null));
     return reports.get();
   }
 

@@ -31,7 +31,7 @@ class LogLevelHandlerTest {
     LoggerContext context = new LoggerContext();
     ErrorStreamLogging.setLevel(context, Level.INFO);
     for (String logger : new String[] {SENDER, WATCHER, RATIS, JETTY}) {
-      var _ = context.getLogger(logger);
+      context.getLogger(logger);
     }
     return context;
   }

@@ -77,13 +77,13 @@ public final class KubernetesSettings {
   /// Reports what cannot be honored, before anything is written.
   public static void check(Configuration configuration, Consumer<String> warnings)
       throws SpiException {
-    var _ = release(configuration, warnings);
+    release(configuration, warnings);
     // Otherwise, startup need not wait here until another thread has loaded the kinds.
     if (configuration.isSet(Setting.FEATURE_GATES)
         || configuration.isSet(Setting.RUNTIME_CONFIG)
         || RealNodeSettings.source(configuration).isPresent()) {
       KubernetesApi fitting = ExpectedVersion.choose(configuration, StartupManifests.NONE).api();
-      var _ = of(configuration).resolve(KubernetesRelease.of(fitting.features()), warnings);
+      of(configuration).resolve(KubernetesRelease.of(fitting.features()), warnings);
     }
   }
 

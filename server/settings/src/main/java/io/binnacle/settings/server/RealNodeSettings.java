@@ -63,9 +63,9 @@ final class RealNodeSettings {
     ClusterCidrCheck.run(configuration);
     checkKubeletCertificates(configuration);
     // These throw if their setting is invalid.
-    var _ = endpoint(configuration);
-    var _ = addons(configuration);
-    var _ = configuration.get(Setting.IMAGE_REPOSITORY);
+    endpoint(configuration);
+    addons(configuration);
+    configuration.get(Setting.IMAGE_REPOSITORY);
     return warnings(configuration);
   }
 

@@ -120,7 +120,7 @@ public final class RecoveryFileCheck {
 
   private void check(Setting<?> setting, String name) throws SpiException {
     if (PEM_FILES.contains(setting)) {
-      var _ = pem(name).publicKeys();
+      pem(name).publicKeys();
     }
     for (String key :
         Optional.ofNullable(KEYS_OF_CERTIFICATES.get(setting))
@@ -138,7 +138,7 @@ public final class RecoveryFileCheck {
     if (setting == Setting.ENCRYPTION.providerConfig) {
       ObjectValue parsed = ObjectFile.parse(path(name), content(name));
       try {
-        var _ = EncryptionConfiguration.of(parsed, keyProvider());
+        EncryptionConfiguration.of(parsed, keyProvider());
       } catch (SpiException e) {
         throw SpiException.misconfigured(path(name) + ": " + e.getMessage());
       }

@@ -34,8 +34,8 @@ class ResourceAndTlsSettingsTest {
     assertThatThrownBy(
             () -> {
               Configuration configuration = configuration(key + ": " + value);
-              var _ = ResourceSettings.of(configuration, List.of());
-              var _ = Setting.TLS.policy(configuration);
+              ResourceSettings.of(configuration, List.of());
+              Setting.TLS.policy(configuration);
             })
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContainingAll(key, error);

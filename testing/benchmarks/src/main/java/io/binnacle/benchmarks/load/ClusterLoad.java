@@ -62,14 +62,14 @@ final class ClusterLoad {
       for (Future<Latencies> load : threads.invokeAll(aging)) {
         load.get();
       }
-      var _ = AlternatingLoads.run(threads, measurements);
+      AlternatingLoads.run(threads, measurements);
     }
   }
 
   private Latencies age(Duration time) throws Exception {
     try (ApiClient follower = cluster.server(/* leads= */ false).connect(threads)) {
       Latencies latencies = new Latencies();
-      var _ = run(steadyWrites(follower), time, latencies);
+      run(steadyWrites(follower), time, latencies);
       return latencies;
     }
   }
@@ -123,7 +123,7 @@ final class ClusterLoad {
     List<Double> costs = new ArrayList<>();
     Latencies latencies = new Latencies();
     // Opens the connections.
-    var _ = run(load, Duration.ZERO, new Latencies());
+    run(load, Duration.ZERO, new Latencies());
     for (int i = 0; i < timing.slices(); i++) {
       double before = cluster.cpuMillis();
       long requests = run(load, slice, latencies);

@@ -75,7 +75,7 @@ final class ControlPlaneHost implements AutoCloseable {
 
   void load(Hosted plane, Path manifests) throws IOException, InterruptedException {
     String path = "/" + plane.id() + "/manifests";
-    var _ = send("POST", path, "application/yaml", BodyPublishers.ofFile(manifests));
+    send("POST", path, "application/yaml", BodyPublishers.ofFile(manifests));
   }
 
   void awaitQuiescence(Hosted plane) throws IOException, InterruptedException {
@@ -85,7 +85,7 @@ final class ControlPlaneHost implements AutoCloseable {
   }
 
   void delete(Hosted plane) throws IOException, InterruptedException {
-    var _ = send("DELETE", "/" + plane.id(), "application/json", BodyPublishers.noBody());
+    send("DELETE", "/" + plane.id(), "application/json", BodyPublishers.noBody());
   }
 
   private String post(String path) throws IOException, InterruptedException {
@@ -127,6 +127,6 @@ final class ControlPlaneHost implements AutoCloseable {
   public void close() throws IOException {
     http.shutdownNow();
     process.getOutputStream().close();
-    var _ = process.onExit().join();
+    process.onExit().join();
   }
 }

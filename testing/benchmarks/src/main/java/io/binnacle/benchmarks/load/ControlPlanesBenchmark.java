@@ -136,7 +136,7 @@ public final class ControlPlanesBenchmark {
   /// Starts control planes in turn, and reports their CPU time, which includes the work that
   /// continues after the first request.
   private List<Used> sample(String title, Callable<Hosted> start) throws Exception {
-    var _ = useInTurn(start);
+    useInTurn(start);
     double before = cpuMillis();
     List<Used> measured = useInTurn(start);
     results.add(title + ", settle and delete, CPU ms", (cpuMillis() - before) / measured.size());
@@ -195,7 +195,7 @@ public final class ControlPlanesBenchmark {
     double callMillis = millisSince(called);
     try (ApiClient client = plane.connect(threads)) {
       long sent = System.nanoTime();
-      var _ = client.drain(FIRST_REQUEST);
+      client.drain(FIRST_REQUEST);
       return new Used(plane, callMillis, millisSince(sent));
     }
   }

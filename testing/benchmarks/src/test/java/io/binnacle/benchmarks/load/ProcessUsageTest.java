@@ -27,7 +27,7 @@ class ProcessUsageTest {
                 }
               });
       System.out.println("ready");
-      var _ = System.in.read();
+      System.in.read();
     }
   }
 

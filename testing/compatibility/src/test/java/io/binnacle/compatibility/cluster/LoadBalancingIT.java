@@ -74,7 +74,7 @@ class LoadBalancingIT {
     directory = given;
     // Clients are built and installed now, while nothing else takes the processors.
     for (ProbeProgram program : ProbeProgram.values()) {
-      var _ = program.command(given);
+      program.command(given);
     }
     ServerNetwork network = Cluster.network(CLIENT_HOST + 1);
     String names = NAME + "," + Balancer.virtualAddress(network);

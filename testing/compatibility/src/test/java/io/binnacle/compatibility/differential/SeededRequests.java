@@ -100,12 +100,9 @@ final class SeededRequests {
     if (edits.isEmpty()) {
       return;
     }
-    var _ =
-        comparison.apply(
-            target(object),
-            edits.stream()
-                .map(edit -> create(edit.applyTo(object)).withParameter(DRY_RUN))
-                .toList());
+    comparison.apply(
+        target(object),
+        edits.stream().map(edit -> create(edit.applyTo(object)).withParameter(DRY_RUN)).toList());
     if (kind.stored()) {
       playOn(object, patches(target(object).path(), object, edits));
     }

@@ -85,7 +85,7 @@ public final class ValidationComparison {
   private void createSystemNamespaces() {
     for (String name : List.of("default", "kube-system", "kube-public", "kube-node-lease")) {
       JsonElement namespace = Json.object("metadata", Json.object("name", name));
-      var _ = kubernetes.send(Step.of("POST", "/api/v1/namespaces", namespace));
+      kubernetes.send(Step.of("POST", "/api/v1/namespaces", namespace));
     }
   }
 

@@ -103,9 +103,7 @@ class OwnCertificatesTest {
         HttpClient.newBuilder()
             .sslContext(ClientTls.context(Optional.of(authority), Optional.empty()))
             .build()) {
-      var _ =
-          client.send(
-              HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.discarding());
+      client.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.discarding());
       return true;
     } catch (SSLException e) {
       return false;

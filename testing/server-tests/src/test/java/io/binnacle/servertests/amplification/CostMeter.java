@@ -18,11 +18,11 @@ final class CostMeter implements AutoCloseable {
   private long longestSafepointWait;
 
   CostMeter() {
-    var _ = timer.scheduleWithFixedDelay(this::awaitSafepoint, 0, 100, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(this::awaitSafepoint, 0, 100, TimeUnit.MILLISECONDS);
   }
 
   Cost measure(long inputBytes, Runnable action) {
-    var _ = takeSafepointWait();
+    takeSafepointWait();
     Map<Long, Long> before = cpuTimes();
     long allocatedBefore = THREADS.getTotalThreadAllocatedBytes();
     action.run();
@@ -35,7 +35,7 @@ final class CostMeter implements AutoCloseable {
   private synchronized void awaitSafepoint() {
     Map<Long, Long> before = cpuTimes();
     // The cheapest public operation that stops all threads.
-    var _ = THREADS.findMonitorDeadlockedThreads();
+    THREADS.findMonitorDeadlockedThreads();
     longestSafepointWait = Math.max(longestSafepointWait, cpuTimeSince(before));
   }
 

@@ -122,7 +122,7 @@ class CertificateAnnotationsTest {
                   .formatted(webhook.port()));
       try (AuditedServer server =
           start("--authentication-token-webhook-config-file=" + kubeconfig)) {
-        var _ = server.send("GET", "/api/v1/limitranges", "", "Authorization", "Bearer other");
+        server.send("GET", "/api/v1/limitranges", "", "Authorization", "Bearer other");
 
         assertCountedWithoutAnnotation(server, 401);
       }
@@ -169,6 +169,6 @@ class CertificateAnnotationsTest {
   }
 
   private static void shakeHands(Socket client) throws IOException {
-    var _ = client.getInputStream().read();
+    client.getInputStream().read();
   }
 }

@@ -69,7 +69,7 @@ class AuthenticatorsTest {
         kind: AuthenticationConfiguration
         anonymous: {enabled: true, conditions: [{path: /livez}]}
         """);
-    var _ = Pki.open(directory.resolve("proxy"), List.of("127.0.0.1"), Clock.systemUTC());
+    Pki.open(directory.resolve("proxy"), List.of("127.0.0.1"), Clock.systemUTC());
     plugins = PluginRegistry.load(AuthenticatorsTest.class.getClassLoader(), Optional.empty());
     server =
         BinnacleServer.start(

@@ -387,7 +387,7 @@ class OidcAuthenticatorTest {
     // Invalid tokens do not make the server ask the provider more than once a second.
     int asked = provider.requests.size();
     for (int i = 0; i < 5; i++) {
-      var _ = authenticate(authenticator, before);
+      authenticate(authenticator, before);
     }
     assertThat(provider.requests).hasSize(asked);
   }

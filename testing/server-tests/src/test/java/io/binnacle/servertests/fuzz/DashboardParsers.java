@@ -48,7 +48,7 @@ final class DashboardParsers {
     ObjectValue event = input.object("event").orElse(ObjectValue.empty());
     for (String resource : RESOURCES) {
       ObjectValue object = resource.equals("events") ? event : after.orElse(input);
-      var _ = ObjectStatus.of(resource, object).at(Instant.EPOCH);
+      ObjectStatus.of(resource, object).at(Instant.EPOCH);
       call("dashboard.objects.KindFacts.of", resource, object);
     }
     call(

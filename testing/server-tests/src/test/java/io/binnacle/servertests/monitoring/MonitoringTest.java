@@ -183,7 +183,7 @@ class MonitoringTest {
         {"metadata": {"name": "chosen"}, "spec": {"containers": [{"name": "a", "image": "a"}]}}
         """;
     assertThat(send("POST", "/api/v1/namespaces", namespace)).isEqualTo(201);
-    var _ = send("POST", "/api/v1/namespaces/chosen/pods?fieldManager=chosen", pod);
+    send("POST", "/api/v1/namespaces/chosen/pods?fieldManager=chosen", pod);
     for (String path :
         List.of(
             "/chosen",
@@ -195,7 +195,7 @@ class MonitoringTest {
             "/api/v1/namespaces/chosen/pods/chosen/chosen",
             "/apis/chosen/v1/pods")) {
       for (String method : List.of("GET", "DELETE", "CHOSEN")) {
-        var _ = send(method, path, "{}");
+        send(method, path, "{}");
       }
     }
     assertThat((get("/metrics") + get("/metrics/slis")).lines())

@@ -58,7 +58,7 @@ class BrokenWebhooksTest {
   private static TestWebhooks.Answer silentUntil(CountDownLatch end) {
     return review -> {
       try {
-        var _ = end.await(60, TimeUnit.SECONDS);
+        end.await(60, TimeUnit.SECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -163,7 +163,7 @@ class BrokenWebhooksTest {
   /// Reads to the end, because closing a socket with unread bytes resets the connection.
   private static void hangUp(Socket client) throws IOException {
     client.shutdownOutput();
-    var _ = client.getInputStream().readAllBytes();
+    client.getInputStream().readAllBytes();
   }
 
   private static void expectFailure(String clientConfig, String end) throws Exception {

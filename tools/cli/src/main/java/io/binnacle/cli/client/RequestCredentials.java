@@ -34,7 +34,7 @@ final class RequestCredentials {
 
   static RequestCredentials of(KubeconfigEntry user, AuthorizationHeader authorization)
       throws SpiException {
-    var _ = authorization.value(); // Fails at once if a token file is unreadable.
+    authorization.value(); // Fails at once if a token file is unreadable.
     return new RequestCredentials(impersonationHeaders(user), authorization);
   }
 

@@ -342,7 +342,7 @@ public final class StoppedStore implements AutoCloseable {
 
   private static SpiException abandon(StoreSwap swap, SpiException failure) {
     try {
-      var _ = swap.settle();
+      swap.settle();
     } catch (IOException e) {
       failure.addSuppressed(e);
     }

@@ -148,7 +148,7 @@ public final class ExploreCommand {
       if (options.container().isEmpty()) {
         origin.apply(List.of(ForkedCluster.DEFAULT_ACCOUNT));
       }
-      var _ = origin.awaitQuiescence(options.scenario().settleTime());
+      origin.awaitQuiescence(options.scenario().settleTime());
       return canIsolate(origin, workspace)
           ? exploreIsolated(origin)
           : explore(origin, /* isIsolated= */ false);

@@ -52,7 +52,7 @@ public final class SecretJoin {
     List<Setting<?>> byToken =
         List.of(Setting.INIT, Setting.JOIN, Setting.TOKEN, Setting.CA_HASH, Setting.LEARNER);
     configuration.rejectChanged(byToken, "cannot be combined with --servers");
-    var _ = configuration.get(Setting.SERVERS);
+    configuration.get(Setting.SERVERS);
     List<String> names = ServerList.read(configuration).stream().map(ListedServer::name).toList();
     if (!names.contains(configuration.text(Setting.NAME))) {
       throw configuration.error(

@@ -112,7 +112,7 @@ public final class AotCacheCommand {
     try (FileChannel lockFile = directory.openLockFile()) {
       if (lockFile.tryLock() == null) {
         environment.err().println("binnacle: waiting for another process that builds an AOT cache");
-        var _ = lockFile.lock();
+        lockFile.lock();
       }
       if (!Files.exists(cache)) {
         directory.removeOldFiles();

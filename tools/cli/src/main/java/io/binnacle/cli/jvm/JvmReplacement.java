@@ -81,7 +81,7 @@ public final class JvmReplacement {
   public static void rehearse() throws IOException {
     ServerJvm jvm = new ServerJvm(List.of(), System.getenv());
     File javaHome = new File(System.getProperty("java.home", ""));
-    var _ = jvm.options(jvm.cache(JarLocation.file().toFile(), javaHome, 0), 0);
+    jvm.options(jvm.cache(JarLocation.file().toFile(), javaHome, 0), 0);
     String noProgram = "";
     execute(noProgram, commandLine());
   }

@@ -86,7 +86,7 @@ final class Heartbeat implements AutoCloseable {
                       new ClientException("another \"binnacle run\" has replaced this container"));
       Optional<ContainerInputs> inputs = reporter.containerIn(reply);
       if (inputs.isPresent()) {
-        var _ = files.update(inputs.get(), reply);
+        files.update(inputs.get(), reply);
         announce(inputs.get());
       }
     } catch (SpiException | PodDataLimit.Exceeded e) {

@@ -1,11 +1,11 @@
 package io.binnacle.cli.run;
 
-import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.controllers.hollownode.reference.ContainerInputs;
 import io.binnacle.controllers.hollownode.reference.Reference;
+import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.json.Json;
 import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.kinds.localprocess.LocalProcess;
@@ -61,7 +61,7 @@ final class ProcessReporter implements AutoCloseable {
   /// Returns when the server analyzes the requests of a user.
   synchronized void startAnalysis(String user) throws ClientException {
     analyzedUser = Optional.of(user);
-    var _ = send();
+    send();
   }
 
   /// Empty until the server has responded to [#close].

@@ -85,7 +85,7 @@ final class ProgramOutput {
   /// Waits for the last output of a program that has exited.
   void awaitEnd() throws InterruptedException {
     for (Thread reader : readers) {
-      var _ = reader.join(END_TIMEOUT);
+      reader.join(END_TIMEOUT);
     }
   }
 }

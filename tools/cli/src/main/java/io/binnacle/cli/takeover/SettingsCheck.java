@@ -61,15 +61,14 @@ public final class SettingsCheck {
     EnabledExtensions extensions = EnabledExtensions.of(configuration);
     extensions.check(plugins);
     KubernetesSettings.check(configuration, _ -> {});
-    var _ =
-        StartCheck.run(
-            ServerSettings.of(
-                configuration,
-                configuration.dataDirectory(),
-                Optional.of(ServerCommand.peerSettings(configuration)),
-                extensions,
-                plugins),
-            plugins);
+    StartCheck.run(
+        ServerSettings.of(
+            configuration,
+            configuration.dataDirectory(),
+            Optional.of(ServerCommand.peerSettings(configuration)),
+            extensions,
+            plugins),
+        plugins);
   }
 
   /// Returns empty if the error names nothing that can be left out.

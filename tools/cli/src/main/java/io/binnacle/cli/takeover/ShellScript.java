@@ -106,7 +106,7 @@ final class ShellScript {
         throw reader.unsupported("<<");
       }
       reader.skipBlanks();
-      var _ = reader.fields(variables);
+      reader.fields(variables);
       return;
     }
     Optional<Matcher> assignment =

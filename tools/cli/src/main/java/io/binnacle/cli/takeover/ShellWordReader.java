@@ -49,7 +49,7 @@ final class ShellWordReader {
 
   /// Skips a comment too, which ends with its line even after a backslash.
   void skipBlanks() {
-    var _ = take(BLANKS);
+    take(BLANKS);
   }
 
   /// Consumes a match at the current position.

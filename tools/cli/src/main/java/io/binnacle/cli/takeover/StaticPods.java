@@ -30,7 +30,7 @@ public final class StaticPods {
   public static OldControlPlane read(Path directory) throws SpiException {
     StaticPods found = new StaticPods();
     for (Path file : manifestsIn(directory)) {
-      var _ = ObjectFile.read(file, found::addPod);
+      ObjectFile.read(file, found::addPod);
     }
     return OldControlPlane.of(
         directory.toString(), found.programs, found.version, /* isExact= */ true);

@@ -44,7 +44,7 @@ public final class EnvtestCommand implements TestFixture {
       throws SpiException, IOException, InterruptedException {
     Path assets = workspace.resolve("bin");
     Path requests = workspace.resolve("requests");
-    var _ = AssetsFolder.callingHost(requests).write(assets, variables.getOrDefault("PATH", ""));
+    AssetsFolder.callingHost(requests).write(assets, variables.getOrDefault("PATH", ""));
     if (!Files.isExecutable(assets.resolve("etcd"))) {
       throw new IOException("the file system does not allow programs to run");
     }

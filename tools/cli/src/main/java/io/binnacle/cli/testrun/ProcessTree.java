@@ -23,13 +23,12 @@ public final class ProcessTree {
   /// Terminates a process when its owner exits. Nobody would be left to kill one that ignores
   /// SIGTERM.
   public static void terminateAfter(ProcessHandle owner, ProcessHandle process) {
-    var _ =
-        owner
-            .onExit()
-            .thenRun(process::destroy)
-            .thenRunAsync(
-                process::destroyForcibly,
-                CompletableFuture.delayedExecutor(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
+    owner
+        .onExit()
+        .thenRun(process::destroy)
+        .thenRunAsync(
+            process::destroyForcibly,
+            CompletableFuture.delayedExecutor(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   /// Looks for new descendants and returns the processes that are running.

@@ -43,7 +43,7 @@ final class VersionMatrix {
       throws SpiException {
     KubernetesSelection selection = KubernetesSettings.of(configuration, Optional.of(release));
     try {
-      var _ = selection.resolve(release, _ -> {});
+      selection.resolve(release, _ -> {});
     } catch (SpiException e) {
       throw SpiException.misconfigured("Kubernetes " + release + ": " + e.getMessage());
     }

@@ -52,7 +52,7 @@ class ClusterCommandsTest {
   private LocalCluster stoppedCluster(String name, int port) throws Exception {
     try (ClustersDirectory home = ClustersDirectory.open(NamedClusters.location(environment()))) {
       LocalCluster cluster = home.cluster(name);
-      var _ = home.add(cluster, definition(Map.of(Setting.SECURE_PORT, Integer.toString(port))));
+      home.add(cluster, definition(Map.of(Setting.SECURE_PORT, Integer.toString(port))));
       Files.delete(cluster.incompleteMarker());
       return cluster;
     }
@@ -93,7 +93,7 @@ class ClusterCommandsTest {
         "snapshot restore s --name a | cluster \"a\" has no snapshot \"s\""
       })
   void aMistakeIsExplainedAndChangesNothing(String words, String message) throws Exception {
-    var _ = stoppedCluster("a", 20_000);
+    stoppedCluster("a", 20_000);
     CommandRun before = run("list");
     CommandRun run = run(words);
     assertThat(run.err()).startsWith("binnacle: " + message).hasLineCount(1);

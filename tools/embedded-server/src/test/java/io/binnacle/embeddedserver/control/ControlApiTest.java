@@ -210,7 +210,7 @@ class ControlApiTest {
     String path = create() + "/faults";
     Fault fault = Fault.always(RequestMatch.of("get", "pods"), new Effect.Refuse(500));
     for (int i = 0; i < HostedControlPlane.MAX_FAULTS; i++) {
-      var _ = client.planes.list().getFirst().inject(fault);
+      client.planes.list().getFirst().inject(fault);
     }
     client
         .post(path, rule("'effect': {'type': 'Refuse', 'status': 500}"))

@@ -116,11 +116,10 @@ public final class FaultTrial {
   private boolean hasFaultOccurred(int step) throws SpiException, InterruptedException {
     FaultOccurrence occurrence = run.fault();
     // A stall of the machine must not teach the baseline that a half-finished state is usual.
-    var _ =
-        run.await(run.usualLimit(step), () -> occurrence.hasOccurred() || run.symptoms().isEmpty());
+    run.await(run.usualLimit(step), () -> occurrence.hasOccurred() || run.symptoms().isEmpty());
     if (step == fault.step()) {
       // A request that changes little or nothing can come after the usual result.
-      var _ = run.await(scenario.settleTime(), occurrence::hasOccurred);
+      run.await(scenario.settleTime(), occurrence::hasOccurred);
     }
     return occurrence.hasOccurred();
   }
@@ -202,16 +201,15 @@ public final class FaultTrial {
     if (user == null) {
       return skipped("the operator does not watch this resource");
     }
-    var _ =
-        run.cluster()
-            .controlPlane()
-            .inject(
-                Fault.always(
-                    new RequestMatch("watch", resource, "", "", user),
-                    new Fault.Effect.DelayEvents(LAG)));
+    run.cluster()
+        .controlPlane()
+        .inject(
+            Fault.always(
+                new RequestMatch("watch", resource, "", "", user),
+                new Fault.Effect.DelayEvents(LAG)));
     run.perform(0, scenario.stepTimeout());
     // An operator that cannot start has not met the fault.
-    var _ = run.await(scenario.stepTimeout(), () -> run.operator().connection().hasSentRequest());
+    run.await(scenario.stepTimeout(), () -> run.operator().connection().hasSentRequest());
     run.fault()
         .occur(
             "The operator got the watch events of %s %s late."

@@ -46,7 +46,7 @@ final class InterruptibleWatch implements WatchBody {
       case SILENT -> new Batch(List.of(), Next.LATER);
       case EXPIRED -> {
         // A watch that has ended in the meantime gets no error frame, and must not end in an event.
-        var _ = InterceptedResponses.drain(body);
+        InterceptedResponses.drain(body);
         body.fail(ApiErrors.expired("too old resource version").status());
         yield new Batch(InterceptedResponses.drain(body).stream().toList(), Next.END);
       }

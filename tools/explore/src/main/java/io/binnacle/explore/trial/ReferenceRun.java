@@ -52,9 +52,7 @@ public record ReferenceRun(
       run.performUnseen(missed + 1);
       run.operator().restart(run.cluster());
       run.settleTimer().reset();
-      var _ =
-          run.await(
-              timeout, () -> run.isQuietFor(context.scenario().settleTime()) && run.hasStarted());
+      run.await(timeout, () -> run.isQuietFor(context.scenario().settleTime()) && run.hasStarted());
       return run.symptoms();
     } catch (ScenarioException needsOperator) {
       return List.of();

@@ -167,7 +167,7 @@ final class ScenarioRun implements AutoCloseable {
   }
 
   void awaitControllers() throws SpiException, InterruptedException {
-    var _ = await(usualLimit(step), () -> settleTimer.isQuietFor(CONTROLLER_QUIET));
+    await(usualLimit(step), () -> settleTimer.isQuietFor(CONTROLLER_QUIET));
   }
 
   /// Includes the time for a restart of the operator.
@@ -196,7 +196,7 @@ final class ScenarioRun implements AutoCloseable {
           throw stepFailure(
               reason + "; if the operator needs more time, raise --settle", operator.lastOutput());
         }
-        var _ = await(RETRY_INTERVAL, () -> false);
+        await(RETRY_INTERVAL, () -> false);
       }
     }
   }

@@ -258,9 +258,7 @@ final class SnapshotWriter {
     throttle.lift();
     Deadline deadline = Deadline.after(Duration.ofSeconds(CLOSE_TIMEOUT_SECONDS));
     while (isBusy() && !deadline.passed()) {
-      var _ =
-          Uninterruptibly.await(
-              () -> idle.await(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
+      Uninterruptibly.await(() -> idle.await(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
     }
   }
 

@@ -79,9 +79,8 @@ public final class LeaseManager {
         deadlinesAsLeader()
             .flatMap(LeaseDeadlines::untilFirst)
             .orElse(ChronoUnit.FOREVER.getDuration());
-    var _ =
-        changes.tryAcquire(
-            TimeUnit.NANOSECONDS.convert(left.minus(SEARCH_INTERVAL)), TimeUnit.NANOSECONDS);
+    changes.tryAcquire(
+        TimeUnit.NANOSECONDS.convert(left.minus(SEARCH_INTERVAL)), TimeUnit.NANOSECONDS);
     changes.drainPermits();
   }
 

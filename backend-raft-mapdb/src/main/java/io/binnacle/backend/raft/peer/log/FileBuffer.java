@@ -47,7 +47,7 @@ public final class FileBuffer implements AutoCloseable {
           (OpenOption)
               Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
       try (FileBuffer trial = new FileBuffer(direct, DIRECT_ALIGNMENT)) {
-        var _ = trial.read(sample);
+        trial.read(sample);
       }
       return new FileBuffer(direct, DIRECT_ALIGNMENT);
     } catch (ReflectiveOperationException | IOException | UnsupportedOperationException e) {

@@ -1,15 +1,15 @@
 package io.binnacle.backend.raft.peer.log;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import java.io.BufferedInputStream;
-import java.nio.ByteBuffer;
 import java.io.Closeable;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 
 /// Finds the encoded operations of entries in a log file, with their positions, which Ratis does
@@ -78,7 +78,7 @@ final class LogDataReader implements Closeable {
   private ByteBuffer findOperations(int entryLength) throws IOException {
     CodedInputStream in = CodedInputStream.newInstance(buffer, 0, entryLength);
     skipTo(in, LogEntryProto.STATEMACHINELOGENTRY_FIELD_NUMBER);
-    var _ = in.readRawVarint32(); // The length of that field.
+    in.readRawVarint32(); // The length of that field.
     skipTo(in, StateMachineLogEntryProto.LOGDATA_FIELD_NUMBER);
     int length = in.readRawVarint32();
     in.skipRawBytes(length);

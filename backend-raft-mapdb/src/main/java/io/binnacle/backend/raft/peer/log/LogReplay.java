@@ -71,7 +71,7 @@ public final class LogReplay {
     index = entry.getIndex();
     if (entry.hasStateMachineLogEntry()) {
       byte[] operations = entry.getStateMachineLogEntry().getLogData().toByteArray();
-      var _ = machine.apply(term, LogEntryCodec.decode(operations));
+      machine.apply(term, LogEntryCodec.decode(operations));
       offloader.applied(index);
       // Nobody reads the history, which could fill the heap.
       machine.timeline().compactTo(machine.timeline().newest().number());

@@ -129,7 +129,7 @@ public final class LogValueOffloader {
             contents -> {
               if (!values.isEmpty() && values.element().hasInHeap(contents)) {
                 long position = data.position() + contents.position();
-                var _ = target.moveHere(values.remove(), new long[] {position});
+                target.moveHere(values.remove(), new long[] {position});
               }
             });
       }

@@ -1,21 +1,21 @@
 package io.binnacle.backend.raft.peer.ratis;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.Optional;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.util.IOUtils;
-import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.JavaUtils;
 
 /// Makes this member a follower. Ratis has no call for that, so this class sends it heartbeats in a
 /// leader's name. Each returns when the threads of the former role have ended. Used under the lock
@@ -77,7 +77,7 @@ final class FollowerTransition {
           Objects.requireNonNullElse(info.getLeaderId(), RaftPeerId.valueOf(RaftStatus.NOBODY));
       RaftRpcRequestProto sender =
           RaftMessages.head(leader, division.getId(), division.getMemberId().getGroupId());
-      var _ = await(sendHeartbeat(sender, status.term()));
+      await(sendHeartbeat(sender, status.term()));
     }
   }
 

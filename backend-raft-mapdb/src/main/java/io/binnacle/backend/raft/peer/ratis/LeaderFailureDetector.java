@@ -128,16 +128,14 @@ public final class LeaderFailureDetector {
     if (last == null) {
       return;
     }
-    var _ =
-        gate.startElection(
-            StartLeaderElectionRequestProto.newBuilder()
-                .setServerRequest(
-                    RaftMessages.head(
-                        RaftPeerId.valueOf(leader),
-                        division.getId(),
-                        division.getMemberId().getGroupId()))
-                .setLeaderLastEntry(
-                    TermIndexProto.newBuilder().setTerm(term).setIndex(last.getIndex()))
-                .build());
+    gate.startElection(
+        StartLeaderElectionRequestProto.newBuilder()
+            .setServerRequest(
+                RaftMessages.head(
+                    RaftPeerId.valueOf(leader),
+                    division.getId(),
+                    division.getMemberId().getGroupId()))
+            .setLeaderLastEntry(TermIndexProto.newBuilder().setTerm(term).setIndex(last.getIndex()))
+            .build());
   }
 }

@@ -36,7 +36,7 @@ public final class LogSyncReporter {
       Timer timer = new Timer(new ReportingReservoir(listener));
       // An earlier start in this process may have left its timer, or create one until it has ended.
       do {
-        var _ = ratis.remove(name);
+        ratis.remove(name);
       } while (!timer.equals(ratis.getDropWizardMetricRegistry().timer(fullName, () -> timer)));
     }
   }

@@ -74,14 +74,13 @@ final class SnapshotInstaller {
 
   /// A log that has the snapshot's last entry also has all earlier ones, so it needs no snapshot.
   private void commit(InstallSnapshotRequestProto request, TermIndex last) throws IOException {
-    var _ =
-        division
-            .getRaftServer()
-            .appendEntries(
-                RaftMessages.heartbeat(request.getServerRequest(), request.getLeaderTerm())
-                    .setPreviousLog(last.toProto())
-                    .setLeaderCommit(last.getIndex())
-                    .build());
+    division
+        .getRaftServer()
+        .appendEntries(
+            RaftMessages.heartbeat(request.getServerRequest(), request.getLeaderTerm())
+                .setPreviousLog(last.toProto())
+                .setLeaderCommit(last.getIndex())
+                .build());
     if (division.getRaftLog().getLastCommittedIndex() < last.getIndex()) {
       throw new IOException("this member cannot commit the snapshot's entries yet");
     }

@@ -68,6 +68,6 @@ public final class HistoryPurge {
 
   private void append(int bytes) throws StorageException {
     Change filler = new Change.Put(KEY, Bytes.wrap(new byte[bytes]), 0);
-    var _ = proposer.propose(id -> new Operation.Write(id, List.of(NEVER), List.of(filler)));
+    proposer.propose(id -> new Operation.Write(id, List.of(NEVER), List.of(filler)));
   }
 }

@@ -108,7 +108,7 @@ public final class QuorumProbe {
           Future<byte[]> answer = CallKind.REPORT.request(connections, address, report);
           // Only a refusal of the connection matters, which is known by now.
           if (answer.isDone()) {
-            var _ = await(answer);
+            await(answer);
           }
         }
         for (String address : addresses) {

@@ -259,7 +259,7 @@ public final class Scrubber {
       return;
     }
     try {
-      var _ = thread.join(CLOSE_TIMEOUT);
+      thread.join(CLOSE_TIMEOUT);
       // Whoever deletes the whole store does not want it back.
       if (Files.exists(files.directory())) {
         findLostOpenLog()

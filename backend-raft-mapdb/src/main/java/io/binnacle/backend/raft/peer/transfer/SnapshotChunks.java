@@ -97,7 +97,7 @@ final class SnapshotChunks implements Closeable {
 
   /// Returns the chunk after that of [#next]; empty if that is the last.
   Optional<SnapshotChunkProto> afterNext() throws IOException {
-    var _ = next();
+    next();
     return unanswered.size() > 1 || takeUpcoming()
         ? Optional.of(unanswered.getLast())
         : Optional.empty();

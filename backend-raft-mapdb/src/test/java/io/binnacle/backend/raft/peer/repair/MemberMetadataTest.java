@@ -110,7 +110,7 @@ class MemberMetadataTest {
     PeerNetwork network = new TestNetwork("a", 1, new Entrance.Init(), SSLContext.getDefault());
     MemberReplacement replacement = new MemberReplacement(directory);
     replacement.begin(metadata);
-    var _ = replacement.resume(network);
+    replacement.resume(network);
     // As after a crash before the last step.
     Files.delete(MemberIdentity.file(replacement.formerDirectory()));
 

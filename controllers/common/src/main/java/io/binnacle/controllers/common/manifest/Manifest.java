@@ -96,7 +96,7 @@ public record Manifest(ObjectValue object) {
       // Makes the request fail if the object has been scaled or taken over since it was read.
       desired = copy(existing.get(), desired, "metadata", "resourceVersion");
     }
-    var _ = client.apply(resource(), "", desired);
+    client.apply(resource(), "", desired);
   }
 
   /// Deletes the object if the controller manages it.

@@ -172,7 +172,7 @@ public final class ControllerRefManager<O extends ResourceObject<O>, T extends R
   private void release(O owner, T object, TypedClient client) throws SpiException {
     ObjectValue removal =
         ObjectValue.builder().put("$patch", "delete").put("uid", owner.uid()).build();
-    var _ = patchOwners(object, removal, "$deleteFromPrimitiveList/finalizers", client);
+    patchOwners(object, removal, "$deleteFromPrimitiveList/finalizers", client);
   }
 
   private Optional<T> patchOwners(

@@ -35,7 +35,7 @@ class WorkloadControllerTest {
     Optional<ObjectValue> pod = Optional.of(ObjectValue.empty());
     assertThat(trigger.of(Optional.empty(), pod)).isEmpty();
 
-    var _ = controller.reconcile(WEB, new FakeApi().client());
+    controller.reconcile(WEB, new FakeApi().client());
     assertThat(trigger.of(Optional.empty(), pod)).containsExactly(WEB);
   }
 }

@@ -97,7 +97,7 @@ final class HttpsConnections implements AutoCloseable {
     LifeCycle.stop(server);
     requests.shutdownNow();
     try {
-      var _ = requests.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      requests.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       isInterrupted = true;
     }

@@ -105,7 +105,7 @@ final class TlsConnector extends AbstractConnector {
     // The idle timeout would start again with each byte from a slow client. The task must not keep
     // a closed connection in memory.
     WeakReference<EndPoint> opened = new WeakReference<>(endPoint);
-    var _ = getScheduler().schedule(() -> closeUnlessEncrypted(opened.get()), HANDSHAKE_TIMEOUT);
+    getScheduler().schedule(() -> closeUnlessEncrypted(opened.get()), HANDSHAKE_TIMEOUT);
   }
 
   private static boolean isUnauthenticated(EndPoint endPoint) {

@@ -38,7 +38,7 @@ public final class WebSocket implements Session.Listener, AutoCloseable {
   }
 
   void awaitOpen() throws IOException {
-    var _ = result(session, HANDSHAKE_TIMEOUT);
+    result(session, HANDSHAKE_TIMEOUT);
   }
 
   /// Waits until the client sends a message or closes the connection.

@@ -184,7 +184,7 @@ final class SpdyResponder {
 
   private void skip(int length) throws IOException {
     for (int left = length; left > 0; left -= MAX_CHUNK_BYTES) {
-      var _ = read(Math.min(left, MAX_CHUNK_BYTES));
+      read(Math.min(left, MAX_CHUNK_BYTES));
     }
   }
 

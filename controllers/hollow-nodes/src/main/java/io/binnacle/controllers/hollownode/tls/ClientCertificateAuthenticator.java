@@ -62,9 +62,8 @@ public record ClientCertificateAuthenticator(List<X509Certificate> authorities) 
       PKIXParameters parameters = new PKIXParameters(anchors);
       parameters.setRevocationEnabled(false);
       parameters.setDate(Date.from(now));
-      var _ =
-          CertPathValidator.getInstance("PKIX")
-              .validate(factory.generateCertPath(upToTrusted(chain, anchors)), parameters);
+      CertPathValidator.getInstance("PKIX")
+          .validate(factory.generateCertPath(upToTrusted(chain, anchors)), parameters);
       return userOf(DistinguishedName.subjectOf(client));
     } catch (GeneralSecurityException invalid) {
       return Optional.empty();

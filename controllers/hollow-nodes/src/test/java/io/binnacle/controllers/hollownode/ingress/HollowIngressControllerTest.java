@@ -13,10 +13,9 @@ class HollowIngressControllerTest {
   @Test
   void anIngressGetsAnAddressUnlessItHasOne(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, "hollow-ingress-controller")) {
-      var _ =
-          cluster.create(
-              Ingress.TYPE.resource(),
-              """
+      cluster.create(
+          Ingress.TYPE.resource(),
+          """
               metadata: {name: web}
               spec:
                 ingressClassName: nginx
@@ -24,12 +23,11 @@ class HollowIngressControllerTest {
               """);
       eventually("it has an address", () -> hasAddress(cluster, "ip: 198.51.100.1"));
 
-      var _ =
-          cluster.patch(
-              Ingress.TYPE.resource(),
-              "web",
-              "status",
-              "status: {loadBalancer: {ingress: [{hostname: lb.test}]}}");
+      cluster.patch(
+          Ingress.TYPE.resource(),
+          "web",
+          "status",
+          "status: {loadBalancer: {ingress: [{hostname: lb.test}]}}");
 
       cluster.remains(
           "another controller's address stays", () -> hasAddress(cluster, "hostname: lb.test"));

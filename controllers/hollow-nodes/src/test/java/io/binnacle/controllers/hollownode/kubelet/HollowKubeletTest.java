@@ -37,10 +37,9 @@ class HollowKubeletTest {
   static void start() throws Exception {
     cluster = TestCluster.start(directory, Map.of("hollow-nodes", TestCluster.parse("{count: 2}")));
     eventually("the nodes exist", () -> cluster.list(NODES).size() == 2);
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata:
               name: web
               annotations:
@@ -153,18 +152,16 @@ class HollowKubeletTest {
 
   @Test
   void aRightOnOneNodeIsNoneOnOthersAtItsPort() throws Exception {
-    var _ =
-        cluster.create(
-            rbac("clusterroles"),
-            """
+    cluster.create(
+        rbac("clusterroles"),
+        """
             metadata: {name: one-node}
             rules:
             - {apiGroups: [''], resources: [nodes/proxy], resourceNames: [hollow-1], verbs: [get]}
             """);
-    var _ =
-        cluster.create(
-            rbac("clusterrolebindings"),
-            """
+    cluster.create(
+        rbac("clusterrolebindings"),
+        """
             metadata: {name: one-node}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: one-node}
             subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: jane}]
@@ -173,8 +170,7 @@ class HollowKubeletTest {
     try (KubeletClient jane = KubeletClient.of(port("hollow-1"), directory.resolve("jane"))) {
       eventually("she may see the pods", () -> jane.get("/pods").statusCode() == 200);
       assertThat(jane.get("/containerLogs/default/web/main").statusCode()).isEqualTo(403);
-      var _ =
-          cluster.create(NODES, "metadata: {name: a, annotations: {binnacle.io/hollow: 'true'}}");
+      cluster.create(NODES, "metadata: {name: a, annotations: {binnacle.io/hollow: 'true'}}");
       eventually("the port has another node", () -> port("a") == port("hollow-1"));
       eventually("she may not see its pods", () -> jane.get("/pods").statusCode() == 403);
     }
@@ -194,20 +190,18 @@ class HollowKubeletTest {
   @Test
   void aCaThatIsOnlyInTheConfigMapIsNotTrusted() throws Exception {
     Path foreign = Files.createDirectory(directory.resolve("foreign"));
-    var _ = Pki.open(foreign, List.of(), Clock.systemUTC());
+    Pki.open(foreign, List.of(), Clock.systemUTC());
     ClientCertificates.write(foreign, directory.resolve("eve"), "O=system:masters,CN=eve");
     String bundle =
         Files.readString(foreign.resolve("ca.crt"))
             + Files.readString(directory.resolve("pki/ca.crt"));
-    var _ =
-        cluster
-            .client()
-            .patch(
-                GroupVersionResource.core("configmaps"),
-                new ObjectKey("kube-system", "extension-apiserver-authentication"),
-                "",
-                Patch.merge(
-                    ObjectValue.empty().withAt(Value.of(bundle), "data", "client-ca-file")));
+    cluster
+        .client()
+        .patch(
+            GroupVersionResource.core("configmaps"),
+            new ObjectKey("kube-system", "extension-apiserver-authentication"),
+            "",
+            Patch.merge(ObjectValue.empty().withAt(Value.of(bundle), "data", "client-ca-file")));
 
     try (KubeletClient eve = KubeletClient.of(port("hollow-0"), directory.resolve("eve"))) {
       assertThat(eve.get("/containerLogs/default/web/main").statusCode()).isEqualTo(401);

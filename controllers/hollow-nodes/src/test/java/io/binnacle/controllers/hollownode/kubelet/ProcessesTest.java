@@ -89,7 +89,7 @@ class ProcessesTest {
   private String exec(String script) throws IOException {
     RecordingConsole console = new RecordingConsole();
     Clock clock = Clock.fixed(Instant.parse("2026-03-04T05:06:07Z"), ZoneOffset.UTC);
-    var _ = processes.shell(POD, MAIN, clock).start(List.of("sh", "-c", script), console);
+    processes.shell(POD, MAIN, clock).start(List.of("sh", "-c", script), console);
     return console.output().strip().replace('\n', '|');
   }
 

@@ -28,12 +28,10 @@ class SharedPortTest {
   @BeforeAll
   static void start() throws Exception {
     cluster = TestCluster.start(directory, Map.of("hollow-nodes", TestCluster.parse("{count: 1}")));
-    var _ =
-        cluster.create(NODES, "metadata: {name: other, annotations: {binnacle.io/hollow: 'true'}}");
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            "{metadata: {name: web}, spec: {nodeName: other, containers: [{name: c, image: i}]}}");
+    cluster.create(NODES, "metadata: {name: other, annotations: {binnacle.io/hollow: 'true'}}");
+    cluster.create(
+        Pod.TYPE.resource(),
+        "{metadata: {name: web}, spec: {nodeName: other, containers: [{name: c, image: i}]}}");
     eventually("the pod runs", () -> Pods.isReady(Pod.of(cluster.get(Pod.TYPE.resource(), "web"))));
     eventually("both nodes exist", () -> cluster.list(NODES).size() == 2);
   }

@@ -68,7 +68,7 @@ class HollowMetricsTest {
                 "hollow-nodes", TestCluster.parse("{count: 2}"),
                 "hollow-metrics-controller", ObjectValue.empty()));
     eventually("the nodes exist", () -> cluster.list(NODES).size() == 2);
-    var _ = cluster.create(NODES, "metadata: {name: real}");
+    cluster.create(NODES, "metadata: {name: real}");
     createPod("web", "hollow-0", "{binnacle.io/cpu-usage.a: 250m, binnacle.io/memory-usage: 64Mi}");
     createPod("odd", "hollow-1", "{binnacle.io/cpu-usage: '-1', binnacle.io/memory-usage: 9Ei}");
     createPod("waiting", "hollow-0", "{binnacle.io/waiting-reason: ImagePullBackOff}");
@@ -85,10 +85,9 @@ class HollowMetricsTest {
   }
 
   private static void createPod(String name, String node, String annotations) {
-    var _ =
-        cluster.create(
-            Pod.TYPE.resource(),
-            """
+    cluster.create(
+        Pod.TYPE.resource(),
+        """
             metadata: {name: %1$s, labels: {app: %1$s}, annotations: %3$s}
             spec:
               nodeName: %2$s
@@ -96,7 +95,7 @@ class HollowMetricsTest {
               - {name: a, image: nginx}
               - {name: b, image: nginx, resources: {requests: {cpu: 200m}}}
             """
-                .formatted(name, node, annotations));
+            .formatted(name, node, annotations));
   }
 
   private static Response send(String method, String target, String accept) {
@@ -239,7 +238,7 @@ class HollowMetricsTest {
                   .text("apiVersion"))
           .contains("metrics.k8s.io/v1");
 
-      var _ = client.create(API_SERVICES, "", METRICS_SERVER);
+      client.create(API_SERVICES, "", METRICS_SERVER);
       eventually("both have yielded", () -> send(newer, "GET", stable, JSON).status() == 404);
     }
   }
@@ -248,7 +247,7 @@ class HollowMetricsTest {
   void yieldsWhileAnApiServiceExists() throws Exception {
     assertThat(get(API, JSON).objects("resources")).hasSize(2);
 
-    var _ = cluster.client().create(API_SERVICES, "", METRICS_SERVER);
+    cluster.client().create(API_SERVICES, "", METRICS_SERVER);
     eventually("it has yielded", () -> send("GET", API + "/nodes", JSON).status() == 503);
     eventually("discovery follows", () -> discoveredVersion().hasTextAt("Stale", "freshness"));
 
@@ -278,17 +277,16 @@ class HollowMetricsTest {
     ((Response.Proxied) metrics).body().close();
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      var _ =
-          cluster.patch(
-              NODES,
-              "real",
-              "status",
-              """
+      cluster.patch(
+          NODES,
+          "real",
+          "status",
+          """
               status:
                 addresses: [{type: InternalIP, address: 127.0.0.1}]
                 daemonEndpoints: {kubeletEndpoint: {Port: %d}}
               """
-                  .formatted(other.getLocalPort()));
+              .formatted(other.getLocalPort()));
 
       for (String node : List.of("real", "hollow-0:" + other.getLocalPort())) {
         assertThat(get("/api/v1/nodes/" + node + "/proxy/metrics", JSON).text("message"))

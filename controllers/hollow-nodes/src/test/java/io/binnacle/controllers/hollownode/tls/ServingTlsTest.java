@@ -21,7 +21,7 @@ class ServingTlsTest {
 
   /// Replaces the files of the CA, and returns the new one.
   private X509Certificate replaceCa(String name) throws Exception {
-    var _ = Pki.open(folder.resolve(name), List.of("127.0.0.1"), Clock.systemUTC());
+    Pki.open(folder.resolve(name), List.of("127.0.0.1"), Clock.systemUTC());
     for (String file : List.of("ca.crt", "ca.key")) {
       Files.copy(
           folder.resolve(name).resolve(file),

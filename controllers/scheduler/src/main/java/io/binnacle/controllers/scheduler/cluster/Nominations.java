@@ -17,7 +17,7 @@ public final class Nominations {
 
   /// Sets the nominated node of a pod.
   public void put(PodInfo pod, String node) {
-    var _ = remove(pod.uid());
+    remove(pod.uid());
     nodesByUid.put(pod.uid(), node);
     podsByNode.computeIfAbsent(node, _ -> new LinkedHashMap<>()).put(pod.uid(), pod);
   }

@@ -55,7 +55,7 @@ record ExtenderRules(HttpExtender.ClientFactory clients) {
 
   private void checkTls(ValidatedField extender) {
     try {
-      var _ = new HttpExtender(extender.object(), clients);
+      new HttpExtender(extender.object(), clients);
     } catch (SpiException e) {
       extender.field("tlsConfig").report(String.valueOf(e.getMessage()));
     }

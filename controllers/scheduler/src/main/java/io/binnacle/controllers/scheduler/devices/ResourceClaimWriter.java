@@ -77,11 +77,10 @@ final class ResourceClaimWriter {
   }
 
   void delete(ResourceClaim claim) throws ApiFailure {
-    var _ =
-        retrying(
-            claim,
-            Optional.empty(),
-            latest -> client.update(latest.withoutFinalizer(ResourceClaims.FINALIZER)));
+    retrying(
+        claim,
+        Optional.empty(),
+        latest -> client.update(latest.withoutFinalizer(ResourceClaims.FINALIZER)));
     // Unlike the typed client, this fails for a claim that is gone.
     DeleteOptions options =
         new DeleteOptions().withPreconditions(same -> same.withUid(claim.uid()));

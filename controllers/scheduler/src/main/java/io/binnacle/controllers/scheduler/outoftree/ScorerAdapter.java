@@ -24,14 +24,13 @@ final class ScorerAdapter implements NodeScorer {
 
   @Override
   public void normalize(long[] scores) {
-    var _ =
-        calls.call(
-            "running Normalize on Score plugins: plugin %s failed with",
-            () -> {
-              scorer.normalizeScores(scores);
-              checkRange(scores);
-              return scores;
-            });
+    calls.call(
+        "running Normalize on Score plugins: plugin %s failed with",
+        () -> {
+          scorer.normalizeScores(scores);
+          checkRange(scores);
+          return scores;
+        });
   }
 
   private static void checkRange(long[] scores) throws SpiException {

@@ -38,7 +38,7 @@ class PodParserTest {
 
   @Test
   void equalAffinitySelectsTheNamespaceOfEachPod() {
-    var _ = parser.waiting(pod("one", "a", "web"));
+    parser.waiting(pod("one", "a", "web"));
     Pod other = pod("two", "a", "web");
     assertThat(parser.waiting(other)).isEqualTo(PodInfo.of(other));
   }

@@ -249,7 +249,7 @@ class SchedulerConfigurationFileTest {
 
   private static String errors(String fields, KubernetesFeatures features) {
     try {
-      var _ = SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, services(features));
+      SchedulerConfigurationFile.parse("s.yaml", HEADER + fields, services(features));
       return "";
     } catch (SpiException e) {
       return String.valueOf(e.getMessage());

@@ -185,7 +185,7 @@ class NodeSearchTest {
       nominated.add(pod.withNominatedNode(node.name()));
       cluster.nominations().put(nominated.getLast(), node.name());
     } else if (choice < 15 && !nominated.isEmpty()) {
-      var _ = cluster.nominations().remove(nominated.removeFirst().uid());
+      cluster.nominations().remove(nominated.removeFirst().uid());
     } else if (choice < 55 && !assigned.isEmpty()) {
       cluster.removePod(assigned.remove(random.nextInt(assigned.size())).uid());
     } else if (choice < 65) {

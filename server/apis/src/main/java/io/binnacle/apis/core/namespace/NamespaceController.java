@@ -90,26 +90,25 @@ public final class NamespaceController implements ServerController {
 
   @Override
   public void subscribe(ReconcileQueue queue) throws SpiException {
-    var _ =
-        objects.follow(
-            NamespacedResourcesDeleter.NAMESPACES,
-            new ObjectReader.Observer() {
-              @Override
-              public void changed(ObjectKey key, ObjectValue namespace) {
-                String uid = NamespacedResourcesDeleter.uid(namespace);
-                Deletion known = deletions.get(key);
-                if (NamespacedResourcesDeleter.isTerminating(namespace)
-                    && (known == null || !known.uid.equals(uid))) {
-                  deletions.put(key, new Deletion(uid));
-                  queue.add(key);
-                }
-              }
+    objects.follow(
+        NamespacedResourcesDeleter.NAMESPACES,
+        new ObjectReader.Observer() {
+          @Override
+          public void changed(ObjectKey key, ObjectValue namespace) {
+            String uid = NamespacedResourcesDeleter.uid(namespace);
+            Deletion known = deletions.get(key);
+            if (NamespacedResourcesDeleter.isTerminating(namespace)
+                && (known == null || !known.uid.equals(uid))) {
+              deletions.put(key, new Deletion(uid));
+              queue.add(key);
+            }
+          }
 
-              @Override
-              public void removed(ObjectKey key) {
-                queue.add(key);
-              }
-            });
+          @Override
+          public void removed(ObjectKey key) {
+            queue.add(key);
+          }
+        });
   }
 
   @Override

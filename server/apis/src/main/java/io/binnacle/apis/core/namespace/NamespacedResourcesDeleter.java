@@ -217,7 +217,7 @@ final class NamespacedResourcesDeleter {
         return;
       }
       try {
-        var _ = client.update(NAMESPACES, subresource, changed);
+        client.update(NAMESPACES, subresource, changed);
         return;
       } catch (ApiFailure failed) {
         if (!isGoneOrReplaced(failed)) {

@@ -145,17 +145,16 @@ final class Exchange {
     ChannelFuture result = transport.write(data, isLast);
     if (!result.isDone()) {
       Future<?> timeout = schedule(WRITE_TIMEOUT, this::abort);
-      var _ = result.addListener(_ -> timeout.cancel(false));
+      result.addListener(_ -> timeout.cancel(false));
     }
-    var _ =
-        result.addListener(
-            _ -> {
-              if (result.isSuccess()) {
-                written.run();
-              } else {
-                abort();
-              }
-            });
+    result.addListener(
+        _ -> {
+          if (result.isSuccess()) {
+            written.run();
+          } else {
+            abort();
+          }
+        });
   }
 
   private void abort() {

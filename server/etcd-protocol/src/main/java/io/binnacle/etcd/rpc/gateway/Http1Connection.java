@@ -65,7 +65,7 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
   private static Future<?> scheduleClose(Channel channel) {
     Runnable close =
         () -> {
-          var _ = channel.close();
+          channel.close();
         };
     return channel.eventLoop().schedule(close, IDLE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
   }
@@ -111,17 +111,16 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (HttpUtil.is100ContinueExpected(head)) {
-      var _ =
-          channel.writeAndFlush(
-              new DefaultFullHttpResponse(
-                  HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
+      channel.writeAndFlush(
+          new DefaultFullHttpResponse(
+              HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
     }
     gateway.serve(exchange);
   }
 
   private void disconnect() {
     closing = true;
-    var _ = channel.close();
+    channel.close();
   }
 
   @Override
@@ -155,7 +154,7 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
       if (!isHttp10 && !HttpUtil.isContentLengthSet(head)) {
         HttpUtil.setTransferEncodingChunked(head, true);
       }
-      var _ = channel.write(head);
+      channel.write(head);
     }
 
     @Override

@@ -150,11 +150,10 @@ final class Http2Streams extends Http2FrameListenerDecorator {
     public void writeHead(int status, Map<String, String> headers) {
       Http2Headers head = new DefaultHttp2Headers().status(Integer.toString(status));
       headers.forEach(head::set);
-      var _ =
-          http2
-              .encoder()
-              .writeHeaders(
-                  context, stream.id(), head, 0, /* endStream= */ false, context.newPromise());
+      http2
+          .encoder()
+          .writeHeaders(
+              context, stream.id(), head, 0, /* endStream= */ false, context.newPromise());
     }
 
     @Override
@@ -182,12 +181,11 @@ final class Http2Streams extends Http2FrameListenerDecorator {
     @Override
     public void abort() {
       if (context.channel().isWritable()) {
-        var _ =
-            http2.resetStream(context, stream.id(), Http2Error.CANCEL.code(), context.newPromise());
+        http2.resetStream(context, stream.id(), Http2Error.CANCEL.code(), context.newPromise());
         context.channel().flush();
       } else {
         // The client has stopped reading the whole connection, so a reset would only be queued.
-        var _ = context.close();
+        context.close();
       }
     }
   }

@@ -201,7 +201,7 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
 
   private void resume(Runnable outcome) {
     decodingBytes = 0;
-    var _ = reserve(frames.capacity());
+    reserve(frames.capacity());
     if (!inputClosed) {
       outcome.run();
       advance();
@@ -272,7 +272,7 @@ final class JsonRequestReader<Q, R> implements Exchange.BodyListener {
     inputClosed = true;
     stopReadTimeout();
     frames.clear();
-    var _ = reserve(decodingBytes);
+    reserve(decodingBytes);
   }
 
   private void stopReadTimeout() {

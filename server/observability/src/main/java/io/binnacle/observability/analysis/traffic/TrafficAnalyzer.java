@@ -166,6 +166,6 @@ public final class TrafficAnalyzer implements AutoCloseable {
 
   @Override
   public void close() {
-    var _ = finish();
+    finish();
   }
 }

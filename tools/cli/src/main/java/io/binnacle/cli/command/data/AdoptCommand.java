@@ -125,9 +125,8 @@ public final class AdoptCommand {
           store -> {
             requireData(store);
             if (key.isPresent()) {
-              var _ =
-                  new RestoredFiles(sealedKeys(store, key.get()), staging)
-                      .stage(staging, Map.of(), ObjectValue.empty(), key.get());
+              new RestoredFiles(sealedKeys(store, key.get()), staging)
+                  .stage(staging, Map.of(), ObjectValue.empty(), key.get());
             } else {
               createKeys(staging, call.clock());
             }

@@ -66,7 +66,7 @@ final class BackupCopy extends InputStream {
   }
 
   void copyRest() throws IOException {
-    var _ = transferTo(OutputStream.nullOutputStream());
+    transferTo(OutputStream.nullOutputStream());
   }
 
   /// Completes the file.

@@ -55,7 +55,7 @@ final class KitArchive {
       Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
       DurableFile.write(file, unfinished, ReadAccess.EVERYBODY, out -> out.write(content));
       if (content.length > 1 && content[0] == '#' && content[1] == '!') {
-        var _ = file.toFile().setExecutable(true, /* ownerOnly= */ false);
+        file.toFile().setExecutable(true, /* ownerOnly= */ false);
       }
     }
   }

@@ -153,7 +153,7 @@ public final class ServerCommand {
   private static void checkSecret(Configuration configuration) throws SpiException {
     Optional<Path> secretFile = configuration.path(Setting.CLUSTER_SECRET_FILE);
     if (secretFile.isPresent()) {
-      var _ = ClusterSecret.read(secretFile.get());
+      ClusterSecret.read(secretFile.get());
     }
   }
 
@@ -170,8 +170,8 @@ public final class ServerCommand {
           Setting.NAME, "is required; specify this member's name in the cluster");
     }
     // Both throw if their setting is invalid.
-    var _ = configuration.get(Setting.NAME);
-    var _ = configuration.get(Setting.PEER_PORT);
+    configuration.get(Setting.NAME);
+    configuration.get(Setting.PEER_PORT);
     String bind = configuration.text(Setting.BIND_ADDRESS);
     if (AdvertisedAddress.isWildcard(bind)
         && !configuration.isSet(Setting.ADVERTISE_ADDRESS)
@@ -198,7 +198,7 @@ public final class ServerCommand {
         throw configuration.error(required, "is required with --join");
       }
     }
-    var _ = configuration.get(Setting.CA_HASH);
+    configuration.get(Setting.CA_HASH);
     parseJoinUrl(configuration); // Throws if the URL is invalid.
   }
 

@@ -56,10 +56,8 @@ final class Shutdown implements AutoCloseable {
     }
     try {
       signaled.countDown();
-      var _ =
-          server.thenAccept(
-              started ->
-                  Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
+      server.thenAccept(
+          started -> Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
       StopTimeout timeout =
           new StopTimeout(
               Duration.ofSeconds(LIMIT_SECONDS),

@@ -44,9 +44,8 @@ public final class EnvtestAssetsCommand {
   /// select another version.
   private static void warnOfUnsupportedFeatures(CommandCall call) throws SpiException {
     KubernetesSelection given = KubernetesSettings.of(call.configuration());
-    var _ =
-        new KubernetesSelection(
-                given.release(), given.featureGates(), given.runtimeConfig(), /* isLenient= */ true)
-            .resolve(given.release().orElse(KubernetesRelease.DEFAULT), call::warn);
+    new KubernetesSelection(
+            given.release(), given.featureGates(), given.runtimeConfig(), /* isLenient= */ true)
+        .resolve(given.release().orElse(KubernetesRelease.DEFAULT), call::warn);
   }
 }

@@ -58,7 +58,7 @@ final class NamespaceRelay {
     SocketChannel channel = SocketChannel.open(inbound(directory));
     try {
       channel.write(ByteBuffer.allocate(Integer.BYTES).putInt(port).flip());
-      var _ = read(channel, 1);
+      read(channel, 1);
       return channel;
     } catch (IOException refused) {
       channel.close();

@@ -64,8 +64,7 @@ class CredentialCommandsTest {
     try (ServerHere server =
         ServerHere.start(data.resolve(".local/share/binnacle/clusters/demo/data"))) {
       ObjectValue account = ObjectValue.empty().withAt(Value.of("operator"), "metadata", "name");
-      var _ =
-          server.admin().post("/api/v1/namespaces/kube-public/serviceaccounts", account).object();
+      server.admin().post("/api/v1/namespaces/kube-public/serviceaccounts", account).object();
 
       assertIdentity(
           "--context demo --service-account kube-public/operator",

@@ -329,7 +329,7 @@ class EtcdSnapshotCommandsTest {
   void onlyAFlagGivesTheClusterNewKeys() throws Exception {
     String encryption = "--encryption-provider-config=" + path("encryption.yaml");
     String version = "--kubernetes-version=1.36";
-    var _ = Pki.open(folder.resolve("other"), List.of(), Clock.systemUTC());
+    Pki.open(folder.resolve("other"), List.of(), Clock.systemUTC());
     Files.delete(folder.resolve("pki/sa.key"));
 
     assertThat(importSample(encryption).err()).contains("--pki DIR is required", "--new-keys");

@@ -229,17 +229,16 @@ class ImportSettingsTest {
 
   @Test
   void theImportCanBeToldToAllowEverything() throws Exception {
-    var _ = importFlags("kube-apiserver --v=2", "--authorization-mode=AlwaysAllow");
+    importFlags("kube-apiserver --v=2", "--authorization-mode=AlwaysAllow");
 
     assertThat(written().texts("authorization-mode")).containsExactly("AlwaysAllow");
   }
 
   @Test
   void anImportedClusterGivesNodesARangeAndSimulatesNothing() throws Exception {
-    var _ =
-        importFlags(
-            API_SERVER
-                + "\nkube-controller-manager --allocate-node-cidrs --cluster-cidr=10.200.0.0/16");
+    importFlags(
+        API_SERVER
+            + "\nkube-controller-manager --allocate-node-cidrs --cluster-cidr=10.200.0.0/16");
 
     try (ServerHere server =
         ServerHere.start(
@@ -266,7 +265,7 @@ class ImportSettingsTest {
   @Test
   void withAnExternalCaTheServerUsesTheCertificatesOfThatCa() throws Exception {
     // The sample lacks the key of its serving certificate.
-    var _ = Pki.open(folder.resolve("pki"), List.of("127.0.0.1"), Clock.systemUTC());
+    Pki.open(folder.resolve("pki"), List.of("127.0.0.1"), Clock.systemUTC());
     Files.delete(folder.resolve("pki/ca.key"));
 
     CommandRun run = importWith("--encryption-provider-config", path("encryption.yaml"));

@@ -77,7 +77,7 @@ class MigrateCommandTest {
     assertThat(data.resolve("store.new")).doesNotExist();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (OfflineStore files = storeOf(data, store)) {
-      var _ = files.read(out);
+      files.read(out);
     }
     assertThat(out.toByteArray()).isEqualTo(snapshot());
   }

@@ -67,7 +67,7 @@ class RestoredFilesTest {
 
   @Test
   void theBackupsKeyReplacesALostKeyFile() throws Exception {
-    var _ = restore(Map.of("backup-key-file", data.resolve("lost").toString()), Map.of());
+    restore(Map.of("backup-key-file", data.resolve("lost").toString()), Map.of());
 
     String name = "restored-config/backup-key-file";
     assertThat(ConfigurationFile.read(file()).content().text("backup-key-file"))

@@ -108,7 +108,7 @@ class VersionChangeCommandsTest {
             "--store=h2",
             "--kubernetes-version=1.37",
             "--encryption-provider-config=" + encryption)) {
-      var _ = server.admin().send("POST", RULES, "application/json", rule).object();
+      server.admin().send("POST", RULES, "application/json", rule).object();
       assertThat(run("rollback 1.36 --yes").status()).isZero();
 
       assertThat(ServerHere.run(1, "export", snapshot.toString(), "--data-dir=" + data))
@@ -205,9 +205,9 @@ class VersionChangeCommandsTest {
         {"apiVersion": "example.com/v1", "kind": "Thing", "metadata": {"name": "one"}, "spec": %s}
         """
             .formatted(spec);
-    var _ = server.admin().send("POST", CRDS, "application/json", crd).object();
+    server.admin().send("POST", CRDS, "application/json", crd).object();
     eventually(() -> server.admin().get(THINGS).status() == 200);
-    var _ = server.admin().send("POST", THINGS, "application/json", thing).object();
+    server.admin().send("POST", THINGS, "application/json", thing).object();
   }
 
   @Test

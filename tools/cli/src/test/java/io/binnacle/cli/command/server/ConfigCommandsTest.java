@@ -329,7 +329,7 @@ class ConfigCommandsTest {
   void theCaOfClientsIsNoFrontProxyCaWithoutNames(String owner, String flag, int status)
       throws Exception {
     Path pki = folder.resolve(owner).resolve("pki");
-    var _ = Pki.open(pki, List.of(), Clock.systemUTC());
+    Pki.open(pki, List.of(), Clock.systemUTC());
 
     CommandRun run =
         CommandRun.of(

@@ -157,7 +157,7 @@ class EtcdEndpointTest {
     Path backup = folder.resolve("backup");
     Path key = Files.write(folder.resolve("key"), new byte[32]);
     try (Node node = new Node("a", "--store-only", "--store=h2")) {
-      var _ = node.server();
+      node.server();
       output("member", "token", dataDir("a"));
       output("backup", backup.toString(), dataDir("a"), "--key-file=" + key);
     }
@@ -171,7 +171,7 @@ class EtcdEndpointTest {
       assertThat(api.refusal()).startsWith("binnacle: --store-only: must be set");
     }
     try (Node node = new Node("b", "--store-only")) {
-      var _ = node.server();
+      node.server();
       assertThat(output("status", dataDir("b"))).contains("keys:     1");
       assertThat(output("status", "-o", "json", dataDir("b"))).contains("\"keys\": 1,");
     }

@@ -83,10 +83,7 @@ class ManifestsTest {
           .isEqualTo(404);
 
       // A new Pod shows that the controllers have run, and that no absent webhook stops them.
-      var _ =
-          server
-              .admin()
-              .send("PATCH", APPS + "deployments/web", MERGE, "{\"spec\":{\"replicas\":4}}");
+      server.admin().send("PATCH", APPS + "deployments/web", MERGE, "{\"spec\":{\"replicas\":4}}");
       eventually(() -> get(server, PODS).objects("items").size() == 4);
       assertThat(uids(get(server, PODS).objects("items"))).containsAll(uids(webPods));
       assertThat(uids(get(server, APPS + "replicasets").objects("items")))
@@ -103,10 +100,7 @@ class ManifestsTest {
     }
     // Without the dump, the cluster gets neither the default node nor the defaults for tutorials.
     try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
-      var _ =
-          server
-              .admin()
-              .send("PATCH", APPS + "deployments/web", MERGE, "{\"spec\":{\"replicas\":5}}");
+      server.admin().send("PATCH", APPS + "deployments/web", MERGE, "{\"spec\":{\"replicas\":5}}");
       eventually(() -> get(server, PODS).objects("items").size() == 5);
       assertThat(uids(get(server, "/api/v1/nodes").objects("items")))
           .isEqualTo(uids(exported("Node")));
@@ -153,10 +147,7 @@ class ManifestsTest {
     String node =
         "{apiVersion: v1, kind: Node, metadata: {name: n1, labels: {a: b}}, status: {phase: %s}}";
     try (ServerHere server = ServerHere.start(folder.resolve("data"))) {
-      var _ =
-          server
-              .admin()
-              .send("POST", "/api/v1/nodes", "application/yaml", node.formatted("Running"));
+      server.admin().send("POST", "/api/v1/nodes", "application/yaml", node.formatted("Running"));
     }
 
     try (ServerHere server =
@@ -171,8 +162,7 @@ class ManifestsTest {
     String unchanged = configMap("edited", "a") + configMap("deleted", "a");
     Files.writeString(file, unchanged + configMap("changed", "a"));
     try (ServerHere server = start(file)) {
-      var _ =
-          server.admin().send("PATCH", CONFIG_MAPS + "edited", MERGE, "{\"data\":{\"k\":\"b\"}}");
+      server.admin().send("PATCH", CONFIG_MAPS + "edited", MERGE, "{\"data\":{\"k\":\"b\"}}");
       assertThat(server.admin().delete(CONFIG_MAPS + "deleted").succeeded()).isTrue();
     }
     Files.writeString(file, unchanged + configMap("changed", "c") + configMap("added", "d"));

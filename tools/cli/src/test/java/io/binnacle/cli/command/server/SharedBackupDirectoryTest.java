@@ -32,9 +32,9 @@ class SharedBackupDirectoryTest {
     }
 
     Path ofOriginal = rotate("original");
-    var _ = rotate("unrelated");
+    rotate("unrelated");
     ServerHere.run("restore", ofOriginal.toString(), dataDir("copy"), keyFile());
-    var _ = rotate("copy");
+    rotate("copy");
     assertThat(ofOriginal).exists();
 
     ServerHere.run("migrate", "--to=raft-mapdb", dataDir("original"));
@@ -42,7 +42,7 @@ class SharedBackupDirectoryTest {
     assertThat(ofOriginal).doesNotExist();
 
     DurableDirectory.deleteTree(folder.resolve("original/store"));
-    var _ = rotate("original");
+    rotate("original");
     assertThat(ofMigrated).exists();
     assertThat(unnamed).exists();
   }

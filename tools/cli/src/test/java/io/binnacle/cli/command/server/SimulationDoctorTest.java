@@ -75,8 +75,7 @@ class SimulationDoctorTest {
       ApiClient admin = server.admin();
       assertThat(findings(admin)).isEmpty();
 
-      var _ =
-          admin.send("POST", "/api/v1/nodes?fieldManager=kubelet", "application/yaml", REAL_NODE);
+      admin.send("POST", "/api/v1/nodes?fieldManager=kubelet", "application/yaml", REAL_NODE);
 
       String[] others = {
         "default-storage-class: standard",
@@ -89,24 +88,22 @@ class SimulationDoctorTest {
           .contains("mountable-volumes: database")
           .contains(others);
 
-      var _ =
-          admin.send(
-              "PATCH",
-              VOLUMES + "/database",
-              "application/merge-patch+json",
-              """
+      admin.send(
+          "PATCH",
+          VOLUMES + "/database",
+          "application/merge-patch+json",
+          """
           {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions":
             [{"key": "binnacle.io/hollow", "operator": "In", "values": ["true"]}]}]}}}}
           """);
       eventually(() -> findings(admin).contains("confined-volumes: database"));
       assertThat(admin.get("/binnacle/doctor").text()).doesNotContain("no data");
 
-      var _ =
-          admin.send(
-              "PATCH",
-              VOLUMES + "/database",
-              "application/merge-patch+json",
-              "{\"metadata\":{\"annotations\":null}}");
+      admin.send(
+          "PATCH",
+          VOLUMES + "/database",
+          "application/merge-patch+json",
+          "{\"metadata\":{\"annotations\":null}}");
 
       eventually(() -> findings(admin).size() == others.length);
       assertThat(findings(admin)).contains(others);

@@ -64,9 +64,8 @@ final class KubernetesFlags {
         release(flags, Configuration.of(given, ownVariables, file), workingDirectory, warnings);
     given.put(Setting.KUBERNETES_VERSION, release.map(Object::toString).orElse(""));
     Configuration configuration = Configuration.of(given, ownVariables, file);
-    var _ =
-        KubernetesSettings.of(configuration)
-            .resolve(release.orElse(KubernetesRelease.DEFAULT), warnings);
+    KubernetesSettings.of(configuration)
+        .resolve(release.orElse(KubernetesRelease.DEFAULT), warnings);
     return KubernetesSettings.ALL.stream()
         .map(setting -> setting.flag() + "=" + configuration.text(setting))
         .toList();
