@@ -7,6 +7,7 @@ import io.binnacle.files.DurableFile;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Polling;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -163,13 +164,15 @@ class OneClusterIT {
   void aServerWaitsForItsNameAndItsSecret(String host) throws Exception {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
     String data = "--data-dir=" + folder.resolve("data");
+    Map<String, String> dns =
+        Map.of(
+            "JAVA_TOOL_OPTIONS",
+            "-Djdk.net.hosts.file=" + hosts + " -Dsun.net.inetaddr.negative.ttl=0");
     try (JarProcess server =
         JarProcess.start(
             JarProcess.java(),
             folder,
-            Map.of(
-                "JAVA_TOOL_OPTIONS",
-                "-Djdk.net.hosts.file=" + hosts + " -Dsun.net.inetaddr.negative.ttl=0"),
+            dns,
             "server",
             data,
             "--name=a",
@@ -185,6 +188,13 @@ class OneClusterIT {
       DurableFile.writePrivate(folder.resolve("secret"), ListedCluster.newSecret());
       Polling.eventually(
           Duration.ofMinutes(3), () -> server.printed().contains("binnacle is ready"));
+      ProcessResult status = JarProcess.run(folder, dns, "status", data);
+      assertThat(status.status()).as(status.err()).isZero();
+      assertThat(status.out()).contains("leader");
+      // 3 is for warnings, such as one about the free space of this machine.
+      ProcessResult doctor = JarProcess.run(folder, dns, "doctor", data);
+      assertThat(doctor.status()).as(doctor.out() + doctor.err()).isIn(0, 3);
+      assertThat(doctor.out()).contains("checked a:");
     }
   }
 }

@@ -88,8 +88,7 @@ final class ApiListener implements AutoCloseable {
     }
   }
 
-  /// The URL where the server listens; before it listens, the one in its objects. [URI#getPort]
-  /// fails for a host name with an underscore.
+  /// The port where the server listens; before it listens, the one in its objects.
   int port() {
     HttpServer listening = http;
     if (listening != null) {

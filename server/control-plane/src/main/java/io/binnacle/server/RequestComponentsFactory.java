@@ -60,7 +60,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.tls.ClientCertificates;
-import java.net.URI;
 import java.time.Clock;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -68,6 +67,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /// Wires all that a request passes before it reaches the store, and the paths that the server
@@ -111,8 +111,8 @@ final class RequestComponentsFactory {
   /// Starts the audit log, the authenticators, the authorizers and the admission plugins, and
   /// returns the components.
   ///
-  /// @param address returns the current URL of the server
-  RequestComponents create(Supplier<URI> address, ApiUsage usage) throws SpiException {
+  /// @param port returns the current port of the server
+  RequestComponents create(IntSupplier port, ApiUsage usage) throws SpiException {
     RequestLimits limits =
         new RequestLimits(
             options.flowControl(),
@@ -172,7 +172,7 @@ final class RequestComponentsFactory {
                 RequestComponents.SELF),
             List.of(store::answerJoinRequest),
             aggregation,
-            ownPaths(aggregation, dashboard, limits, address),
+            ownPaths(aggregation, dashboard, limits, port),
             api.catalog(),
             runtime.metrics(),
             new AuditIds(runtime.random()),
@@ -218,14 +218,14 @@ final class RequestComponentsFactory {
   }
 
   private List<PathHandler> ownPaths(
-      ApiAggregator aggregation, Dashboard dashboard, RequestLimits limits, Supplier<URI> address) {
+      ApiAggregator aggregation, Dashboard dashboard, RequestLimits limits, IntSupplier port) {
     OpenApiHandler openApi =
         new OpenApiHandler(
             api.builtIn().enabled(), api::enabledCatalog, aggregation::remoteApis, runtime.clock());
     runtime.background().start("openapi-cache", openApi::run);
     ServerHealth health = startHealthChecks();
     Supplier<String> authority =
-        () -> runtime.names().advertisedUrl(address.get().getPort()).getAuthority();
+        () -> runtime.names().advertisedUrl(port.getAsInt()).getAuthority();
     DebugPages debugPages = new DebugPages(options.features(), options.flags(), runtime.clock());
     return List.of(
         health.routes(),

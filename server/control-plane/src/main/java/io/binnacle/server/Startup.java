@@ -290,7 +290,7 @@ final class Startup {
     }
     RequestComponents components =
         new RequestComponentsFactory(options, runtime, api, keys, extensions, store, gated)
-            .create(listener::address, usage);
+            .create(listener::port, usage);
     return new Frontend(
         listener,
         new ApiRequestHandler(components.pipeline(), controllers::current, runtime.time()),

@@ -39,4 +39,22 @@ class HostAndPortTest {
   void otherTextsAreNoAddresses(String text) {
     assertThat(HostAndPort.parse(text, 2380)).isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://cp_1:6443/path?a=b, cp_1:6443",
+    "https://user@cp_1, cp_1:443",
+    "https://a.example.com., a.example.com.:443",
+    "https://0.0.0.0:7, 0.0.0.0:7",
+    "https://[fd00::1]:7, [fd00::1]:7",
+    "https://a:0,",
+    "https://a:65536,",
+    "https://a:99999999999,",
+    "https://a:x,",
+    "https://:7,",
+    "a:7,"
+  })
+  void aUrlHasAHostAndAPort(String url, String address) {
+    assertThat(HostAndPort.ofHttpsUrl(url).map(HostAndPort::text).orElse(null)).isEqualTo(address);
+  }
 }

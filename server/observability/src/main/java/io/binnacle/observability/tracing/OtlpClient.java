@@ -1,5 +1,6 @@
 package io.binnacle.observability.tracing;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.clients.grpc.GrpcClient;
 import io.binnacle.clients.grpc.GrpcException;
 import io.binnacle.clients.http.OutboundException;
@@ -34,7 +35,7 @@ interface OtlpClient {
   }
 
   private static InetSocketAddress hostAndPort(URI url) {
-    return InetSocketAddress.createUnresolved(url.getHost(), url.getPort());
+    return HostAndPort.ofUrl(url.toString(), /* defaultPort= */ 0).orElseThrow().unresolved();
   }
 
   private static OtlpClient byGrpc(SocketAddress address) {

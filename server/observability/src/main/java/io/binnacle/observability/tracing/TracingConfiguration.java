@@ -1,5 +1,6 @@
 package io.binnacle.observability.tracing;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.files.ConfigurationFiles;
 import io.binnacle.spi.SpiException;
@@ -21,7 +22,7 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
   private static final String KIND = "TracingConfiguration";
   private static final String DEFAULT_ENDPOINT = "localhost:4317";
   private static final String DEFAULT_PATH = "/v1/traces";
-  private static final int MAX_PORT = 65_535;
+
   private static final int MILLION = 1_000_000;
 
   /// Reads a configuration.
@@ -68,7 +69,7 @@ public record TracingConfiguration(URI collector, int samplingRatePerMillion) {
       URI url = new URI(text.contains("//") ? text : "dns://" + text);
       String path = Objects.requireNonNullElse(url.getRawPath(), "");
       boolean hasPath = path.length() > 1;
-      boolean hasAddress = url.getHost() != null && url.getPort() > 0 && url.getPort() <= MAX_PORT;
+      boolean hasAddress = HostAndPort.ofUrl(url.toString(), /* defaultPort= */ 0).isPresent();
       boolean isValid =
           switch (String.valueOf(url.getScheme())) {
             case "dns" -> hasAddress && !hasPath;

@@ -213,6 +213,7 @@ class RequestTracerTest {
       delimiter = '|',
       value = {
         "samplingRatePerMillion: 5 | dns://localhost:4317",
+        "endpoint: otel_1:4317 | dns://otel_1:4317",
         "endpoint: 'a:1' | dns://a:1",
         "endpoint: '[::1]:1' | dns://[::1]:1",
         "endpoint: 'dns:///a:1' | dns://a:1",

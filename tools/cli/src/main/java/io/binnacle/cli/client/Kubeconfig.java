@@ -1,19 +1,20 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.clients.http.TlsParameters;
-import io.binnacle.clients.http.ProxyRoute;
-import io.binnacle.clients.http.PersistentClient;
-import io.binnacle.clients.http.OutboundException;
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.clients.http.Dialer;
-import java.time.Duration;
-import io.binnacle.tls.TlsClient;
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.PersistentClient;
+import io.binnacle.clients.http.ProxyRoute;
+import io.binnacle.clients.http.TlsParameters;
 import io.binnacle.files.kubeconfig.AuthorizationHeader;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.SpiException;
 import io.binnacle.tls.ClientTls;
+import io.binnacle.tls.TlsClient;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The settings of a kubeconfig's current context: server, TLS and credentials.
@@ -34,8 +35,6 @@ record Kubeconfig(
     String namespace,
     Optional<String> context) {
   private static final String DEFAULT_NAMESPACE = "default";
-  private static final int HTTPS_PORT = 443;
-  private static final int MAX_PORT = 65_535;
 
   /// Returns the settings for a server with the given CA, without credentials.
   static Kubeconfig withoutCredentials(String server, String ca) throws SpiException {
@@ -89,12 +88,8 @@ record Kubeconfig(
       throw cluster.error("the server's URL \"" + server + "\" does not start with https://");
     }
     try {
-      URI url = URI.create(server);
-      if (url.getPort() > MAX_PORT) {
-        throw cluster.error("server \"" + server + "\" has a port above " + MAX_PORT);
-      }
-      if (url.getHost() == null) {
-        throw cluster.error("server \"" + server + "\" is not a URL with a host");
+      if (HostAndPort.ofHttpsUrl(URI.create(server).toString()).isEmpty()) {
+        throw cluster.error("server \"" + server + "\" is not a URL with a host and a valid port");
       }
     } catch (IllegalArgumentException e) {
       throw cluster.error("server \"" + server + "\" is not a URL");
@@ -121,9 +116,7 @@ record Kubeconfig(
   }
 
   private static InetSocketAddress address(String server) {
-    URI url = URI.create(server);
-    return InetSocketAddress.createUnresolved(
-        url.getHost().replaceAll("[\\[\\]]", ""), url.getPort() < 0 ? HTTPS_PORT : url.getPort());
+    return HostAndPort.ofHttpsUrl(server).orElseThrow().unresolved();
   }
 
   /// Returns the same settings for another server of the cluster.

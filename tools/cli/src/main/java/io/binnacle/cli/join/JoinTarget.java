@@ -8,7 +8,6 @@ import java.util.Optional;
 ///
 /// @param host a host name or IP address; an IPv6 address without brackets
 public record JoinTarget(String host, int port) {
-  private static final int DEFAULT_PORT = 443;
 
   /// @param url `https://HOST[:PORT]`
   /// @return empty for any other text
@@ -18,14 +17,11 @@ public record JoinTarget(String host, int port) {
       boolean hasOnlyHostAndPort =
           (uri.getPath() == null || uri.getPath().isEmpty() || uri.getPath().equals("/"))
               && uri.getQuery() == null
-              && uri.getUserInfo() == null;
-      if (!"https".equals(uri.getScheme()) || uri.getHost() == null || !hasOnlyHostAndPort) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          new JoinTarget(
-              uri.getHost().replaceAll("[\\[\\]]", ""),
-              uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort()));
+              && !url.contains("@");
+      return "https".equals(uri.getScheme()) && hasOnlyHostAndPort
+          ? HostAndPort.ofHttpsUrl(url)
+              .map(address -> new JoinTarget(address.host(), address.port()))
+          : Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.apimachinery.jar.JarResource;
 import io.binnacle.cli.testrun.ClientVariables;
 import io.binnacle.files.PathParser;
@@ -92,10 +93,9 @@ final class ProgramEnvironment {
     ClientVariables.selectCluster(variables, kubeconfig);
     ClientVariables.bypassProxy(variables);
     if (mounted.contains(SERVICE_ACCOUNT)) {
-      variables.put("KUBERNETES_SERVICE_HOST", server.getHost().replaceAll("[\\[\\]]", ""));
-      variables.put(
-          "KUBERNETES_SERVICE_PORT",
-          Integer.toString(server.getPort() < 0 ? 443 : server.getPort()));
+      HostAndPort address = HostAndPort.ofHttpsUrl(server.toString()).orElseThrow();
+      variables.put("KUBERNETES_SERVICE_HOST", address.host());
+      variables.put("KUBERNETES_SERVICE_PORT", Integer.toString(address.port()));
     } else if (lacksInClusterConfiguration()) {
       notices.print(
           "in-cluster configuration is not available: the program must use KUBECONFIG, and needs an"

@@ -1,5 +1,6 @@
 package io.binnacle.cli.run;
 
+import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Target;
@@ -17,7 +18,6 @@ import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.URI;
 import java.nio.file.Files;
 import java.util.Optional;
 
@@ -68,7 +68,8 @@ public final class RunCommand {
             + " is not on this machine, so it cannot call a local program; select a local cluster"
             + " with --context";
     try {
-      InetAddress address = InetAddress.getByName(URI.create(server).getHost());
+      InetAddress address =
+          InetAddress.getByName(HostAndPort.ofHttpsUrl(server).orElseThrow().host());
       if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) {
         throw CommandErrors.usage(problem);
       }
