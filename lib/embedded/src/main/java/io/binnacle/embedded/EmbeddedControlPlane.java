@@ -26,18 +26,14 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// Returns a kubeconfig with a new token and the namespace of a ServiceAccount. The token is
   /// valid for as long as the server allows. Listens, as [#listen] does. Fails if the
   /// ServiceAccount does not exist.
-  default String serviceAccountKubeconfig(String namespace, String name) {
-    throw new UnsupportedOperationException("serviceAccountKubeconfig");
-  }
+  String serviceAccountKubeconfig(String namespace, String name);
 
   /// Starts a control plane with the same objects, definitions and flags. From then on neither sees
   /// changes of the other. Its clock continues from this one's time.
   EmbeddedControlPlane fork();
 
   /// Like [#fork], but the fork's [#history] begins with that of this control plane.
-  default EmbeddedControlPlane forkWithHistory() {
-    throw new UnsupportedOperationException("forkWithHistory");
-  }
+  EmbeddedControlPlane forkWithHistory();
 
   /// The time by the control plane's clock. It follows the system's clock until [#advance].
   Instant now();
@@ -78,15 +74,11 @@ public interface EmbeddedControlPlane extends AutoCloseable {
 
   /// Describes each injected rule, removed or not, that no request has matched, with the likely
   /// reason. Leaves out the rules whose [FaultHandle#matched] the caller has read.
-  default List<String> unmatchedFaults() {
-    throw new UnsupportedOperationException("unmatchedFaults");
-  }
+  List<String> unmatchedFaults();
 
   /// The certificate with which to serve [redirected webhooks][#redirectWebhooks]; the same on each
   /// call.
-  default WebhookCertificate webhookCertificate() {
-    throw new UnsupportedOperationException("webhookCertificate");
-  }
+  WebhookCertificate webhookCertificate();
 
   /// Sends the calls of the admission and conversion webhooks that refer to a Service to
   /// `https://127.0.0.1:PORT` with the same path, and trusts [#webhookCertificate] for them.
@@ -94,9 +86,7 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// such webhook.
   ///
   /// @param service `NAMESPACE/NAME`, or `*` for all
-  default void redirectWebhooks(String service, int port) {
-    throw new UnsupportedOperationException("redirectWebhooks");
-  }
+  void redirectWebhooks(String service, int port);
 
   /// All changes of an object since the start or the fork, oldest first, even if the object has
   /// been deleted. When the changes of all objects exceed 16 MiB, the oldest are forgotten.
@@ -114,30 +104,22 @@ public interface EmbeddedControlPlane extends AutoCloseable {
 
   /// Like [#timeline], without the requests of the server and its controllers, unless a fault
   /// applied to them.
-  default String clientTimeline() {
-    return timeline();
-  }
+  String clientTimeline();
 
   /// Starts to look for the bugs of operators in the requests from now on, such as hot loops and
   /// missing permissions. Call it before the operator starts. Discards an earlier analysis. Forks
   /// do not inherit it.
-  default void startAnalysis() {
-    throw new UnsupportedOperationException("startAnalysis");
-  }
+  void startAnalysis();
 
   /// Returns the findings since [#startAnalysis], as if the test ended now.
-  default AnalysisReport analysis() {
-    throw new UnsupportedOperationException("analysis");
-  }
+  AnalysisReport analysis();
 
   /// Saves the objects and the timeline as they are now, for a user to inspect after the test.
   ///
   /// @param directory an existing, empty directory
   /// @param binnacle the words of the command that runs Binnacle
   /// @return text with the commands that open the saved cluster
-  default String keep(String directory, List<String> binnacle) {
-    throw new UnsupportedOperationException("keep");
-  }
+  String keep(String directory, List<String> binnacle);
 
   /// Stops the control plane. Afterwards none of its threads, ports and files is left.
   @Override
