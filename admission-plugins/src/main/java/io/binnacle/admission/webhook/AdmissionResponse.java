@@ -131,7 +131,7 @@ record AdmissionResponse(
       return Optional.empty();
     }
     TypedFields fields = status.get();
-    fields.text("status", "string");
+    fields.text("status", "string"); // Unused, but another type is an error.
     Optional<TypedFields> details = fields.object("details", "v1.StatusDetails");
     return Optional.of(
         new Status(

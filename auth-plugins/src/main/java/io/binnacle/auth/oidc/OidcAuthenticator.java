@@ -102,7 +102,7 @@ public final class OidcAuthenticator implements Authenticator, Lifecycle, Checka
       throw SpiException.misconfigured(INVALID + error);
     }
     for (JwtAuthenticator authenticator : changed.byIssuer().values()) {
-      authenticator.verifier().provider().keys();
+      authenticator.verifier().provider().keys(); // Fails if the issuer is unreachable.
     }
     return changed;
   }

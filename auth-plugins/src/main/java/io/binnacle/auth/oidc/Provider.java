@@ -88,11 +88,12 @@ final class Provider {
   /// Starts to read the discovery document, as Kubernetes does at startup. If that fails, the first
   /// token tries again.
   void startDiscovery() {
-    ProviderClient.start(
-        () -> {
-          keysUrl = discover();
-          return keysUrl;
-        });
+    var _ =
+        ProviderClient.start(
+            () -> {
+              keysUrl = discover();
+              return keysUrl;
+            });
   }
 
   /// Returns the cached keys, and starts a refresh if they are old.

@@ -1,14 +1,15 @@
 package io.binnacle.backend.postgres;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.FutureTask;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.testing.Tier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Tier.FULL)
 class FailoverTest {

@@ -211,7 +211,7 @@ class TwoServersTest {
                 release.join();
               }
             };
-        threads.submit(() -> a.maintenance().snapshot(stalled));
+        var _ = threads.submit(() -> a.maintenance().snapshot(stalled));
       }
       try {
         eventually(() -> blocked.getCount() == 0);

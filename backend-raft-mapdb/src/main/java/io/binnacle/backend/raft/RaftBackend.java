@@ -1,7 +1,7 @@
 package io.binnacle.backend.raft;
 
-import io.binnacle.backend.raft.peer.MemberDiagnostics;
 import io.binnacle.backend.raft.machine.StoreStateMachine;
+import io.binnacle.backend.raft.peer.MemberDiagnostics;
 import io.binnacle.backend.raft.peer.MemberIo;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;

@@ -1,21 +1,22 @@
 package io.binnacle.backend.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.backend.raft.peer.log.LogLimits;
+import io.binnacle.backend.raft.peer.membership.MemberChange;
+import io.binnacle.backend.raft.tls.TestNetwork;
+import io.binnacle.spi.storage.Member;
+import io.binnacle.spi.storage.Membership;
+import io.binnacle.testing.Polling;
+import io.binnacle.testing.Tier;
+import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.backend.raft.peer.membership.MemberChange;
-import java.nio.file.Path;
-import io.binnacle.testing.Polling;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.binnacle.backend.raft.tls.TestNetwork;
-import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.binnacle.spi.storage.Member;
-import io.binnacle.spi.storage.Membership;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The leader's own guards, for servers that join with a token or whose admission is outdated.
 @Tag(Tier.FULL)

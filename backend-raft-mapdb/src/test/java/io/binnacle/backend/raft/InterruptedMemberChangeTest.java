@@ -211,11 +211,12 @@ class InterruptedMemberChangeTest {
     String former = cluster.leader();
     RaftBackend leader = cluster.member(former);
     ReplicationBarrier barrier = barrierAt(1);
-    threads.submit(
-        () -> {
-          ClusterTest.put(leader, "/uncommitted", "1");
-          return null;
-        });
+    var _ =
+        threads.submit(
+            () -> {
+              ClusterTest.put(leader, "/uncommitted", "1");
+              return null;
+            });
     barrier.awaitRejections(1);
     cluster.stop(former);
     barrier.lift();

@@ -106,7 +106,8 @@ class FormationIT {
                   Files.createDirectory(folder.resolve("round-" + round)), "--encrypt-secrets");
           ScheduledExecutorService writers = Executors.newScheduledThreadPool(3)) {
         for (Server server : cluster.servers()) {
-          writers.scheduleWithFixedDelay(() -> write(server), 0, 300, TimeUnit.MILLISECONDS);
+          var _ =
+              writers.scheduleWithFixedDelay(() -> write(server), 0, 300, TimeUnit.MILLISECONDS);
         }
         try {
           injectFaults(cluster, random);
@@ -247,7 +248,7 @@ class FormationIT {
                         .map(server -> server.url)
                         .toList());
         check.run();
-        tasks.scheduleWithFixedDelay(check, 0, 500, TimeUnit.MILLISECONDS);
+        var _ = tasks.scheduleWithFixedDelay(check, 0, 500, TimeUnit.MILLISECONDS);
         SSLContext tls;
         try (AdminClient admin = cluster.servers().getFirst().process().admin()) {
           tls = admin.tls();
@@ -260,8 +261,9 @@ class FormationIT {
                   .sslContext(tls)
                   .version(i == 0 ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
                   .build();
-          tasks.scheduleWithFixedDelay(
-              () -> create(client, balancer, writes, failures), 0, 50, TimeUnit.MILLISECONDS);
+          var _ =
+              tasks.scheduleWithFixedDelay(
+                  () -> create(client, balancer, writes, failures), 0, 50, TimeUnit.MILLISECONDS);
         }
         for (Server server : cluster.servers()) {
           int before = writes.get();

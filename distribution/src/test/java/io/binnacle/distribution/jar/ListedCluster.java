@@ -1,6 +1,5 @@
 package io.binnacle.distribution.jar;
 
-import io.binnacle.files.DurableFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.client.ApiClient;
@@ -8,6 +7,7 @@ import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.distribution.server.Forwarder;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.files.DurableDirectory;
+import io.binnacle.files.DurableFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;

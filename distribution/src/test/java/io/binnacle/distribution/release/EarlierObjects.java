@@ -1,6 +1,5 @@
 package io.binnacle.distribution.release;
 
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /// The objects and the token that an unpacked archive of a release records.
 record EarlierObjects(Path folder) {

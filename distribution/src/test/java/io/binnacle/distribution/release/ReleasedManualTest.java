@@ -1,22 +1,23 @@
 package io.binnacle.distribution.release;
 
-import io.binnacle.testing.Checkout;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.apimachinery.codec.JsonReader;
-import org.junit.jupiter.params.provider.MethodSource;
-import io.binnacle.spi.value.ObjectValue;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import io.binnacle.cli.ServerHere;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.Tier;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the manual of the last release shows still works, unless the changelog lists it as removed.
 @Tag(Tier.FULL)

@@ -223,6 +223,7 @@ public final class StorageMetrics {
     }
 
     private void add(Count count, int amount) {
+      // A resource's counts are reported once it has this series.
       readWaits();
       counts.addAndGet(count.ordinal(), amount);
     }

@@ -106,7 +106,7 @@ final class DerivedFormsCache {
   private void scheduleCheck() {
     if (!scheduled && !queue.isEmpty()) {
       scheduled = true;
-      timer.runAfter(PERIOD_NANOS, this::dropUnused);
+      var _ = timer.runAfter(PERIOD_NANOS, this::dropUnused);
     }
   }
 

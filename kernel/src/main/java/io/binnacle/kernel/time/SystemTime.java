@@ -33,14 +33,15 @@ final class SystemTime implements ServerTime {
     // Created here, so that it has the caller's context class loader.
     Thread thread = Thread.ofVirtual().name("timer").unstarted(action);
     CompletableFuture<Boolean> isDue = new CompletableFuture<>();
-    isDue
-        .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS)
-        .thenAccept(
-            due -> {
-              if (due) {
-                thread.start();
-              }
-            });
+    var _ =
+        isDue
+            .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS)
+            .thenAccept(
+                due -> {
+                  if (due) {
+                    thread.start();
+                  }
+                });
     return () -> isDue.complete(false);
   }
 

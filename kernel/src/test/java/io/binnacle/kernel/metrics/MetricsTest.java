@@ -1,11 +1,11 @@
 package io.binnacle.kernel.metrics;
 
-import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.kernel.metrics.MetricDefinition.MetricType;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.Tier;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

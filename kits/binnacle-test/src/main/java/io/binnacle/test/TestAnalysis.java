@@ -2,9 +2,9 @@ package io.binnacle.test;
 
 import io.binnacle.embedded.AnalysisReport;
 import io.binnacle.embedded.ControlPlaneException;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Analyzes the control plane of each test, if `BINNACLE_ANALYZE` or the JUnit configuration
 /// parameter `binnacle.test.analyze` is `warn` or `fail`.

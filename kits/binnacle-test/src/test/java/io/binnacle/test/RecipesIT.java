@@ -25,8 +25,7 @@ class RecipesIT {
   static void installTestKit() throws IOException {
     Files.write(
         Files.createDirectory(work.resolve(".mvn")).resolve("maven.config"),
-        ExampleBuild.options(
-            work, "lib/embedded", "distribution/launcher", "kits/binnacle-test"));
+        ExampleBuild.options(work, "lib/embedded", "distribution/launcher", "kits/binnacle-test"));
   }
 
   @ParameterizedTest

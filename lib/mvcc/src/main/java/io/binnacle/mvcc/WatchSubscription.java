@@ -240,7 +240,7 @@ final class WatchSubscription implements Subscription {
     if (alarm.isDone()) {
       alarm = new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS);
       // Not on the timer's thread, which must never wait for the lock.
-      alarm.thenRunAsync(this::wake, Thread::startVirtualThread);
+      var _ = alarm.thenRunAsync(this::wake, Thread::startVirtualThread);
     }
   }
 

@@ -61,7 +61,7 @@ public final class Timeouts {
           add(
               TimeUnit.NANOSECONDS.convert(time),
               () -> future.completeExceptionally(new TimeoutException()));
-      future.whenComplete((_, _) -> PENDING.remove(timeout));
+      var _ = future.whenComplete((_, _) -> PENDING.remove(timeout));
     }
     return future;
   }

@@ -67,7 +67,7 @@ final class ApiRequestHandler implements Frontend.Requests {
         read.headers().first("user-agent").orElse(""),
         object -> {
           // After a conflict, the client's next read tries again.
-          handler.apply(asUpdate(read, object));
+          var _ = handler.apply(asUpdate(read, object));
         });
   }
 

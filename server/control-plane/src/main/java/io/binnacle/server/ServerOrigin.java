@@ -1,12 +1,12 @@
 package io.binnacle.server;
 
 import io.binnacle.apis.token.ExternalSigner;
-import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.cluster.keys.SharedKey;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.extension.Extensions;
+import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.pki.IssuedKeys;
 import io.binnacle.server.pki.ServerKeys;

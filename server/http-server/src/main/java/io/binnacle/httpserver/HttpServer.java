@@ -322,7 +322,7 @@ public final class HttpServer implements AutoCloseable {
         connector
             .getConnectionFactory(HTTP2ServerConnectionFactory.class)
             .getBeans(Graceful.class)) {
-      connections.shutdown();
+      var _ = connections.shutdown();
     }
   }
 

@@ -81,7 +81,7 @@ final class ResponseWriter {
   private static void endHttp2Connection(HttpServletRequest request) {
     if (getServletContextRequest(request).getConnectionMetaData().getConnection()
         instanceof HTTP2Connection http2) {
-      http2.getSession().shutdown();
+      var _ = http2.getSession().shutdown();
     }
   }
 

@@ -1,8 +1,8 @@
 package io.binnacle.tls;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.binnacle.json.Json;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.json.Json;
 import io.binnacle.spi.SpiException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

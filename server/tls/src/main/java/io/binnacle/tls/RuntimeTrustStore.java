@@ -1,7 +1,7 @@
 package io.binnacle.tls;
 
-import io.binnacle.files.TextFile;
 import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.files.TextFile;
 import io.binnacle.x509.CertificatePool;
 import io.binnacle.x509.ParsedCertificate;
 import io.binnacle.x509.PemBlock;

@@ -1,23 +1,24 @@
 package io.binnacle.compatibility;
 
-import org.junit.jupiter.api.AfterAll;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.distribution.server.Arrangement;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
+import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Checkout;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
 import io.binnacle.testing.Polling;
 import io.binnacle.testing.ProcessResult;
-import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Suite;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Changes releases of Binnacle's chart in a host cluster of hollow nodes. [RealNodesChartIT] runs
 /// the servers themselves.

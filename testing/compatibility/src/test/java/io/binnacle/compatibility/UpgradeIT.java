@@ -1,21 +1,21 @@
 package io.binnacle.compatibility;
 
-import org.junit.jupiter.api.BeforeAll;
-import io.binnacle.testing.Checkout;
-import java.time.Duration;
-import io.binnacle.testing.ProcessResult;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.Checkout;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The procedures of `docs/operations/upgrades.md`, between the last release and the built jar. The

@@ -1,12 +1,11 @@
 package io.binnacle.cli;
 
-import java.nio.file.Path;
-import io.binnacle.cli.jvm.TrainingRun;
-import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
+import io.binnacle.cli.jvm.TrainingRun;
 import io.binnacle.embedded.process.ControlPlaneProcess;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.EmergencyExit;
@@ -22,6 +21,7 @@ import io.binnacle.server.runtime.HostProcess;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 
 /// Runs the command line. The jar's main class is the launcher, which starts this class on Java 25.

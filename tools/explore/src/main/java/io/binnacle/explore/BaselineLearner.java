@@ -146,7 +146,7 @@ final class BaselineLearner implements AutoCloseable {
   /// Begins the long part of a [#challenge] that may follow, if that delays no other run much.
   void anticipateChallenge(int step) {
     if (turns.total() > scenario.lastStep() + 1) {
-      linger(step);
+      var _ = linger(step);
     }
   }
 

@@ -49,16 +49,17 @@ final class ConnectionKeeper {
   }
 
   private void requestProgress(String member) {
-    connections
-        .call(member, ConnectionType.RAFT, CallKind.PROGRESS.code(), new byte[0])
-        .whenComplete(
-            (applied, failure) -> {
-              if (failure != null) {
-                meters.countSendFailure(member);
-              } else if (status.otherLeader().equals(Optional.of(member))) {
-                condition.onLeaderResponse(ByteBuffer.wrap(applied).getLong());
-              }
-            });
+    var _ =
+        connections
+            .call(member, ConnectionType.RAFT, CallKind.PROGRESS.code(), new byte[0])
+            .whenComplete(
+                (applied, failure) -> {
+                  if (failure != null) {
+                    meters.countSendFailure(member);
+                  } else if (status.otherLeader().equals(Optional.of(member))) {
+                    condition.onLeaderResponse(ByteBuffer.wrap(applied).getLong());
+                  }
+                });
   }
 
   /// Also measures how fast the member responds.
@@ -66,14 +67,15 @@ final class ConnectionKeeper {
     byte[] report = condition.report().encode();
     boolean isMeasured = status.others().contains(member);
     long sent = System.nanoTime();
-    CallKind.REPORT
-        .request(connections, member, report)
-        .whenComplete(
-            (_, failure) -> {
-              if (isMeasured) {
-                measure(member, Duration.ofNanos(System.nanoTime() - sent), failure);
-              }
-            });
+    var _ =
+        CallKind.REPORT
+            .request(connections, member, report)
+            .whenComplete(
+                (_, failure) -> {
+                  if (isMeasured) {
+                    measure(member, Duration.ofNanos(System.nanoTime() - sent), failure);
+                  }
+                });
   }
 
   private void measure(String member, Duration roundTrip, @Nullable Throwable failure) {

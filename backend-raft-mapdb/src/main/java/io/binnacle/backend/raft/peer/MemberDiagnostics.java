@@ -1,7 +1,7 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.peer.health.ReceivedReports;
 import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
+import io.binnacle.backend.raft.peer.health.ReceivedReports;
 import io.binnacle.backend.raft.peer.health.StuckFollowerDetector;
 import io.binnacle.backend.raft.peer.ratis.LogSyncReporter;
 import io.binnacle.backend.raft.peer.read.ReadBarrier;

@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.backend.raft.peer.ratis.RatisGate;
 import io.binnacle.backend.raft.peer.apply.DiskSpaceGuard;
 import io.binnacle.backend.raft.peer.apply.LowDiskReclaimer;
 import io.binnacle.backend.raft.peer.apply.RatisStateMachine;
 import io.binnacle.backend.raft.peer.call.Proposer;
+import io.binnacle.backend.raft.peer.ratis.RatisGate;
 import io.binnacle.backend.raft.peer.repair.HistoryPurge;
 import io.binnacle.backend.raft.peer.repair.MemberFiles;
 import io.binnacle.backend.raft.peer.repair.OnlineRepair;
@@ -15,8 +15,8 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
-import org.apache.ratis.server.RaftServer;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.server.RaftServer;
 
 /// Looks after a member's files: their space, their damage and their history. Thread-safe.
 public final class MemberMaintenance {

@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import io.binnacle.spi.Workload;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.OperationId;
 import io.binnacle.backend.raft.machine.Outcome;
@@ -14,6 +13,7 @@ import io.binnacle.backend.raft.peer.ratis.ReadIndex;
 import io.binnacle.backend.raft.peer.read.ReadBarrier;
 import io.binnacle.backend.raft.peer.status.LeaderMonitor;
 import io.binnacle.backend.raft.peer.status.RaftStatus;
+import io.binnacle.spi.Workload;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;

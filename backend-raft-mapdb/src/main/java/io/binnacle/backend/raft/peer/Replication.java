@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import java.io.IOException;
 import io.binnacle.backend.raft.peer.membership.CatchUpProgress;
 import io.binnacle.backend.raft.peer.ratis.ElectionPause;
 import io.binnacle.backend.raft.peer.ratis.SnapshotChunkWriter;
@@ -10,6 +9,7 @@ import io.binnacle.backend.raft.peer.status.RaftStatus;
 import io.binnacle.backend.raft.peer.status.ReplicationLag;
 import io.binnacle.backend.raft.peer.transfer.ReceivedSnapshotFiles;
 import io.binnacle.backend.raft.peer.transfer.SnapshotReceiver;
+import java.io.IOException;
 
 /// The parts with which a member receives the leader's entries and snapshots, and measures how far
 /// it has come.

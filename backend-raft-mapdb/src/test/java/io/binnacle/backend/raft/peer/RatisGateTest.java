@@ -1,6 +1,5 @@
 package io.binnacle.backend.raft.peer;
 
-import java.util.stream.Stream;
 import static io.binnacle.backend.raft.peer.ScriptedMember.at;
 import static io.binnacle.backend.raft.peer.ScriptedMember.entry;
 import static io.binnacle.testing.Polling.eventually;
@@ -33,6 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;

@@ -172,9 +172,9 @@ final class SimulatedNetwork implements AutoCloseable {
         callee.handle(call.callerId(), call.kind(), call.body().unsafeArray());
     if (call.kind() == CallKind.CHANGE_MEMBERS.code()) {
       membershipCalls.incrementAndGet();
-      result.whenComplete((_, _) -> membershipCalls.decrementAndGet());
+      var _ = result.whenComplete((_, _) -> membershipCalls.decrementAndGet());
     }
-    result.whenComplete((body, failure) -> reply(call, callee, body, failure, answer));
+    var _ = result.whenComplete((body, failure) -> reply(call, callee, body, failure, answer));
     if (call.type() == ConnectionType.RAFT) {
       callee.checkLog();
     }

@@ -1,9 +1,9 @@
 package io.binnacle.controllers.certificate;
 
-import io.binnacle.files.PemFile;
 import io.binnacle.apimachinery.address.Cidr;
 import io.binnacle.apimachinery.address.GoUrl;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.files.PemFile;
 import io.binnacle.files.kubeconfig.KubeconfigEntry;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.spi.PluginContext;

@@ -1,12 +1,12 @@
 package io.binnacle.examples.ldap;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Ticker;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;

@@ -1,9 +1,9 @@
 package io.binnacle.apimachinery.cache;
 
-import java.lang.ref.WeakReference;
-import io.binnacle.testing.Polling;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.testing.Polling;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.IntStream;

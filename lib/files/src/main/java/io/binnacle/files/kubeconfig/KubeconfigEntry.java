@@ -1,20 +1,20 @@
 package io.binnacle.files.kubeconfig;
 
-import java.io.IOException;
-import io.binnacle.spi.value.Value;
-import io.binnacle.files.TextFile;
-import io.binnacle.spi.value.NullValue;
-import io.binnacle.spi.value.TextValue;
-import java.util.Base64;
-import java.nio.file.InvalidPathException;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.function.BiFunction;
-import io.binnacle.spi.SpiException;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.BoolValue;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.TextFile;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.BoolValue;
+import io.binnacle.spi.value.NullValue;
+import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
+import io.binnacle.spi.value.Value;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// A cluster, user or context of a kubeconfig.
 ///

@@ -1,19 +1,19 @@
 package io.binnacle.clients.egress;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
+import io.binnacle.clients.http.StreamSocket;
 import io.binnacle.spi.storage.Deadline;
-import java.time.Duration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
-import java.net.Socket;
-import io.binnacle.clients.http.StreamSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Reads a tunnel ahead of its user, and closes the tunnel if that user stops reading.
 ///

@@ -96,11 +96,11 @@ public final class GrpcConnection implements AutoCloseable {
   public void close() {
     try {
       channel.shutdownNow().awaitTermination(1, TimeUnit.SECONDS);
-      eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      var _ = eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       // The default quiet period lets the channel finish.
-      eventLoop.shutdownGracefully();
+      var _ = eventLoop.shutdownGracefully();
     }
   }
 }

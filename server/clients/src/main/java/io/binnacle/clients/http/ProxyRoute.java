@@ -47,7 +47,7 @@ public final class ProxyRoute {
   public static ProxyRoute of(String url, InetSocketAddress server) throws OutboundException {
     try {
       ProxyRoute route = new ProxyRoute(GoUrl.parse(url), server);
-      route.proxyAddress();
+      route.proxyAddress(); // Fails if the scheme or the port is invalid.
       return route;
     } catch (GoUrl.Malformed mayHavePassword) {
       throw misconfigured("the proxy's URL is malformed");

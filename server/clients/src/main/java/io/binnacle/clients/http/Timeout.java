@@ -56,9 +56,10 @@ final class Timeout implements AutoCloseable {
   private static void checkAt(long time) {
     for (long next = NEXT_CHECK.get(); time < next; next = NEXT_CHECK.get()) {
       if (NEXT_CHECK.compareAndSet(next, time)) {
-        new CompletableFuture<Boolean>()
-            .completeOnTimeout(true, Math.max(0, time - now()), TimeUnit.NANOSECONDS)
-            .thenRun(Timeout::check);
+        var _ =
+            new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, Math.max(0, time - now()), TimeUnit.NANOSECONDS)
+                .thenRun(Timeout::check);
         return;
       }
     }

@@ -1,10 +1,10 @@
 package io.binnacle.clients.http;
 
-import java.time.Duration;
 import io.binnacle.tls.TlsChannel;
 import io.binnacle.tls.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 
 /// How a connection is secured by TLS.
 ///

@@ -1,17 +1,18 @@
 package io.binnacle.clients.egress;
 
-import java.io.ByteArrayInputStream;
-import java.util.concurrent.CountDownLatch;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.OutputStream;
-import io.binnacle.testing.Polling;
-import java.util.Random;
-import java.net.Socket;
-import io.binnacle.clients.http.StreamSocket;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.clients.http.StreamSocket;
+import io.binnacle.testing.Polling;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
 
 class ReadAheadTest {
   private final CountDownLatch closed = new CountDownLatch(1);

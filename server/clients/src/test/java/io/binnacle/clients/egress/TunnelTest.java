@@ -115,7 +115,7 @@ class TunnelTest {
 
   @Test
   void aRejectionFailsTheConnectionAndIsKeptForDoctor() throws Exception {
-    respondOnce("HTTP/1.1 503 Service Unavailable\r\n\r\n");
+    var _ = respondOnce("HTTP/1.1 503 Service Unavailable\r\n\r\n");
     Tunnel tunnel = connectTunnel();
 
     assertThatThrownBy(() -> tunnel.dial(BACKEND, PATIENCE, _ -> {}))

@@ -374,7 +374,7 @@ class ProxyTest {
       assertThat(fromClient.available()).isZero();
       ByteArrayOutputStream toClient = new ByteArrayOutputStream();
       // The operating system may report the reset again after the last bytes.
-      catchThrowable(() -> tunnel.copyToClient(toClient));
+      var _ = catchThrowable(() -> tunnel.copyToClient(toClient));
       assertThat(toClient.toString(StandardCharsets.US_ASCII)).isEqualTo("last");
     }
   }

@@ -180,7 +180,7 @@ class RecordedCertificatesTest {
       server.setEnabledProtocols(new String[] {protocol});
       server.setNeedClientAuth(true);
       int port = server.getLocalPort();
-      acceptClient(server);
+      var _ = acceptClient(server);
       try (Socket tcp = new Socket(loopback, port)) {
         assertThatThrownBy(() -> client.handshake(tcp, "localhost", port))
             .matches(failure -> TlsClient.needsNewConnection((IOException) failure));

@@ -1,8 +1,8 @@
 package io.binnacle.cluster.doctor;
 
-import java.util.Map;
 import io.binnacle.spi.storage.StorageProblem;
 import java.util.List;
+import java.util.Map;
 
 /// What a server knows about itself. Thread-safe; no method needs a quorum.
 

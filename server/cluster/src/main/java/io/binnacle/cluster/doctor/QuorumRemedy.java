@@ -1,11 +1,11 @@
 package io.binnacle.cluster.doctor;
 
-import java.util.Set;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.StorageProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Chooses the remedy for a lost quorum. Starting a member that has lost data cannot restore it.
 ///

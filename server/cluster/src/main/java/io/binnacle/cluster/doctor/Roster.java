@@ -1,6 +1,5 @@
 package io.binnacle.cluster.doctor;
 
-import java.util.TreeMap;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageBackend;
@@ -9,6 +8,7 @@ import io.binnacle.spi.storage.StorageProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The servers of a store, as one of them knows them at one moment.

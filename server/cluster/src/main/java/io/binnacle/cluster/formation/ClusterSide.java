@@ -1,13 +1,13 @@
 package io.binnacle.cluster.formation;
 
-import java.util.stream.Collectors;
+import io.binnacle.cluster.join.ListedServer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.binnacle.cluster.join.ListedServer;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The responding servers of one cluster.
 ///

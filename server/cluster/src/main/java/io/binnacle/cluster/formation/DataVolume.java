@@ -1,12 +1,12 @@
 package io.binnacle.cluster.formation;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 
 /// Where a directory is among the file systems of its machine. This shows that a volume is not
 /// mounted: the directory then falls into the file system that has the mount point. A new disk at

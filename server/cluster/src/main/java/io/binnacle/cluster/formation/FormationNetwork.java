@@ -1,13 +1,13 @@
 package io.binnacle.cluster.formation;
 
 import io.binnacle.cluster.join.FormationRequest;
-import io.binnacle.json.Json;
-import java.util.LinkedHashMap;
-import java.util.List;
 import io.binnacle.cluster.join.ListedServer;
-import java.util.Map;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /// Sends requests to the [FormationEndpoint]s of other servers.
 public interface FormationNetwork {

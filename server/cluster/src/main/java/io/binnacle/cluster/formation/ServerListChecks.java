@@ -1,12 +1,12 @@
 package io.binnacle.cluster.formation;
 
-import java.util.ArrayList;
 import io.binnacle.cluster.doctor.Check;
-import java.time.Duration;
 import io.binnacle.cluster.doctor.Finding;
-import java.time.Instant;
-import java.util.List;
 import io.binnacle.cluster.join.ListedServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Finds what would keep a lost server from being replaced, or let it create a second cluster.

@@ -1,11 +1,11 @@
 package io.binnacle.cluster.formation;
 
-import io.binnacle.json.Json;
-import java.util.List;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
-import java.util.Optional;
 import io.binnacle.spi.value.Value;
+import java.util.List;
+import java.util.Optional;
 
 /// The response of a server to [FormationRequest#STATE]. Other releases read its JSON.
 public sealed interface ServerState {

@@ -1,9 +1,9 @@
 package io.binnacle.cluster.join;
 
-import io.binnacle.json.Json;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.json.Json;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.release;
 
-import java.util.List;
 import io.binnacle.spi.storage.Release;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,8 +1,5 @@
 package io.binnacle.server.doctor;
 
-import java.util.Map;
-import io.binnacle.server.formation.ServerFormation;
-import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.clients.egress.EgressSelector;
 import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Doctor;
@@ -25,12 +22,15 @@ import io.binnacle.kernel.request.PathHandler;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kinds.localprocess.LocalProcesses;
+import io.binnacle.server.formation.ServerFormation;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageProblem;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 

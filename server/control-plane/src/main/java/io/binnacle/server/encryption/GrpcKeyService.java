@@ -1,9 +1,9 @@
 package io.binnacle.server.encryption;
 
-import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.clients.grpc.GrpcClient;
+import io.binnacle.clients.grpc.GrpcConnection;
 import io.binnacle.clients.grpc.GrpcException;
 import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.EncryptionProvider;

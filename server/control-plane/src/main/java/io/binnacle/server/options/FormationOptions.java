@@ -1,12 +1,12 @@
 package io.binnacle.server.options;
 
 import io.binnacle.apimachinery.address.HostAndPort;
-import java.util.List;
-import io.binnacle.cluster.join.ListedServer;
-import java.nio.file.Path;
-import io.binnacle.tls.PeerSettings;
-import io.binnacle.cluster.formation.ThisServer;
 import io.binnacle.cluster.formation.DataVolume;
+import io.binnacle.cluster.formation.ThisServer;
+import io.binnacle.cluster.join.ListedServer;
+import io.binnacle.tls.PeerSettings;
+import java.nio.file.Path;
+import java.util.List;
 
 /// How a server finds the others, and proves that it belongs to them.
 ///

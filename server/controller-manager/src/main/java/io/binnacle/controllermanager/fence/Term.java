@@ -41,7 +41,7 @@ public final class Term implements WriteFence {
 
   /// Calls an action when the term ends, on the thread that ends it.
   public void onEnd(Runnable action) {
-    ended.thenRun(action);
+    var _ = ended.thenRun(action);
   }
 
   @Override

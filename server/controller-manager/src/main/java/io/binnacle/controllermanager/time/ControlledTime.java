@@ -354,7 +354,7 @@ public final class ControlledTime implements ServerTime {
     Moment moment = new Moment(nanoTime() + duration.toNanos(), new CompletableFuture<>());
     Runnable registration = register(moment);
     // The registration ends after the action, so that the action still counts as work.
-    moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
+    var _ = moment.reached().thenRun(action).whenComplete((_, _) -> registration.run());
     moment.reached().completeOnTimeout(null, duration.toNanos(), TimeUnit.NANOSECONDS);
     return moment::runDue;
   }

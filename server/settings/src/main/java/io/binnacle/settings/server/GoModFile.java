@@ -1,7 +1,7 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.files.TextFile;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;

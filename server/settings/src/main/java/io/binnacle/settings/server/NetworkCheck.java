@@ -1,14 +1,14 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.server.options.AdvertisedAddress;
-import io.binnacle.settings.Configuration;
+import io.binnacle.apimachinery.address.HostName;
 import io.binnacle.apimachinery.address.IpAddress;
 import io.binnacle.apis.allocation.IpFamily;
-import java.util.Optional;
-import io.binnacle.settings.Setting;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.server.options.AdvertisedAddress;
+import io.binnacle.settings.Configuration;
+import io.binnacle.settings.Setting;
+import java.util.Optional;
 import java.util.stream.Stream;
-import io.binnacle.apimachinery.address.HostName;
 
 /// Finds what a member needs of the network and may lack only because the machine is still booting.
 public final class NetworkCheck {

@@ -1,17 +1,17 @@
 package io.binnacle.settings.server;
 
-import io.binnacle.server.options.FormationOptions;
-import io.binnacle.cluster.join.ListedServer;
-import io.binnacle.settings.ServerList;
 import io.binnacle.apis.allocation.IpFamily;
+import io.binnacle.cluster.join.ListedServer;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.server.options.AdvertisedAddress;
+import io.binnacle.server.options.FormationOptions;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.HiddenPasswords;
+import io.binnacle.settings.ServerList;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.SpiException;

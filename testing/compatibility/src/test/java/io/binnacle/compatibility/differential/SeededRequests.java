@@ -100,9 +100,12 @@ final class SeededRequests {
     if (edits.isEmpty()) {
       return;
     }
-    comparison.apply(
-        target(object),
-        edits.stream().map(edit -> create(edit.applyTo(object)).withParameter(DRY_RUN)).toList());
+    var _ =
+        comparison.apply(
+            target(object),
+            edits.stream()
+                .map(edit -> create(edit.applyTo(object)).withParameter(DRY_RUN))
+                .toList());
     if (kind.stored()) {
       playOn(object, patches(target(object).path(), object, edits));
     }

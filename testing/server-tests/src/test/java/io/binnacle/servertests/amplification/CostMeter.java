@@ -18,7 +18,7 @@ final class CostMeter implements AutoCloseable {
   private long longestSafepointWait;
 
   CostMeter() {
-    timer.scheduleWithFixedDelay(this::awaitSafepoint, 0, 100, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::awaitSafepoint, 0, 100, TimeUnit.MILLISECONDS);
   }
 
   Cost measure(long inputBytes, Runnable action) {

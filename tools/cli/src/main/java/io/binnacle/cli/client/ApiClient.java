@@ -1,30 +1,30 @@
 package io.binnacle.cli.client;
 
-import io.binnacle.clients.http.StreamedResponse;
-import io.binnacle.clients.http.PersistentClient;
-import io.binnacle.clients.http.OutboundException;
-import io.binnacle.clients.http.CompleteResponse;
-import java.util.TreeMap;
-import java.util.Locale;
-import java.util.List;
-import java.util.ArrayList;
-import java.net.UnknownHostException;
-import io.binnacle.spi.storage.Deadline;
-import io.binnacle.kernel.exchange.Header;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.clients.http.CompleteResponse;
+import io.binnacle.clients.http.OutboundException;
+import io.binnacle.clients.http.PersistentClient;
+import io.binnacle.clients.http.StreamedResponse;
 import io.binnacle.files.kubeconfig.KubeconfigFiles;
+import io.binnacle.kernel.exchange.Header;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// A client of one API server, configured by a kubeconfig. Thread-safe.

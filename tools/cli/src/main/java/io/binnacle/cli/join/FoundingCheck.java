@@ -1,16 +1,16 @@
 package io.binnacle.cli.join;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.List;
+import io.binnacle.cluster.formation.ServerState;
+import io.binnacle.cluster.formation.ThisServer;
 import io.binnacle.cluster.join.ListedServer;
-import java.util.function.LongSupplier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.binnacle.cluster.formation.ServerState;
-import java.util.stream.Stream;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import io.binnacle.cluster.formation.ThisServer;
+import java.util.stream.Stream;
 
 /// Decides whether servers without data may create a cluster. Thread-safe.
 ///

@@ -1,18 +1,18 @@
 package io.binnacle.cli.join;
 
-import io.binnacle.tls.ClientTls;
 import io.binnacle.cli.error.CommandErrors;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
-import java.time.Duration;
+import io.binnacle.tls.ClientTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.net.ServerSocket;
 import java.net.Socket;
-import io.binnacle.spi.SpiException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
 /// Listens on the peer port of a server without data. If a member calls, this server has been part
 /// of a cluster, whatever its own configuration says. Thread-safe.

@@ -1,7 +1,7 @@
 package io.binnacle.cli.jvm;
 
-import io.binnacle.process.JarLocation;
 import io.binnacle.launcher.AotCache;
+import io.binnacle.process.JarLocation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -23,12 +23,13 @@ public final class ProcessTree {
   /// Terminates a process when its owner exits. Nobody would be left to kill one that ignores
   /// SIGTERM.
   public static void terminateAfter(ProcessHandle owner, ProcessHandle process) {
-    owner
-        .onExit()
-        .thenRun(process::destroy)
-        .thenRunAsync(
-            process::destroyForcibly,
-            CompletableFuture.delayedExecutor(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
+    var _ =
+        owner
+            .onExit()
+            .thenRun(process::destroy)
+            .thenRunAsync(
+                process::destroyForcibly,
+                CompletableFuture.delayedExecutor(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   /// Looks for new descendants and returns the processes that are running.

@@ -1,11 +1,11 @@
 package io.binnacle.cli.join;
 
+import io.binnacle.cluster.join.ListedServer;
+import io.binnacle.spi.storage.Membership;
 import java.util.HashMap;
 import java.util.List;
-import io.binnacle.cluster.join.ListedServer;
 import java.util.Map;
 import java.util.Optional;
-import io.binnacle.spi.storage.Membership;
 
 /// What must hold in a [SimulatedSite], stated from what really is there. Each failure begins with
 /// the name of its rule.
@@ -91,7 +91,8 @@ final class FormationRules {
         boolean calls =
             member.calledPeers().contains(founder)
                 || (member.list.contains(item) && member.talksTo(founder));
-        boolean hadTime = site.now() - Math.max(member.startedAt, lastReconnection) > NOTICE_SECONDS;
+        boolean hadTime =
+            site.now() - Math.max(member.startedAt, lastReconnection) > NOTICE_SECONDS;
         require(
             member.store().isEmpty()
                 || !(creator.list.contains(member.item()) || (calls && hadTime)),

@@ -1,16 +1,17 @@
 package io.binnacle.cli.join;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.mvcc.memory.MemoryBackend;
+import io.binnacle.testing.Suite;
+import io.binnacle.testing.TestRun;
+import io.binnacle.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.binnacle.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.binnacle.testing.TestRun;
-import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.binnacle.mvcc.memory.MemoryBackend;
 
 /// Searches for a series of [OperatorMistake]s that breaks one of the [FormationRules], loses a
 /// write that a majority of the disks has, or leaves servers that `doctor` cannot make one cluster

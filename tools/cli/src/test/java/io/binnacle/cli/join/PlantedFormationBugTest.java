@@ -1,18 +1,19 @@
 package io.binnacle.cli.join;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import java.io.IOException;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.testing.SourcePatch;
-import java.util.stream.Stream;
 import io.binnacle.testing.Suite;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import io.binnacle.testing.TestRun;
 import io.binnacle.testing.Tier;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Shows that [OperatorMistakesTest] works: it notices the loss of each [PlantedFormationBug]'s
 /// guard.

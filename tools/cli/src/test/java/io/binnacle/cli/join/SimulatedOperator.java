@@ -1,18 +1,18 @@
 package io.binnacle.cli.join;
 
+import io.binnacle.cluster.doctor.Finding;
+import io.binnacle.cluster.join.ListedServer;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.binnacle.cluster.join.ListedServer;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.TreeMap;
-import io.binnacle.cluster.doctor.Finding;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Repairs a [SimulatedSite] by doing what `doctor` and the logs say, the most urgent first. It
 /// knows which machines are meant for the cluster, and what is on their disks.
@@ -250,7 +250,8 @@ final class SimulatedOperator {
         site.own().stream().filter(server -> server.raft().equals(asked.raft())).toList();
     SimulatedServer newest =
         Collections.max(
-            members, Comparator.comparing(server -> server.disk().replica.orElseThrow().applied));
+            members,
+            Comparator.comparingLong(server -> server.disk().replica.orElseThrow().applied));
     SimulatedSite.Backup state = newest.backUp();
     members.forEach(SimulatedServer::wipe);
     raft.isSuperseded = true;

@@ -1,8 +1,8 @@
 package io.binnacle.cli.join;
 
-import java.util.HashMap;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

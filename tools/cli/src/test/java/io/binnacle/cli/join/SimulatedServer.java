@@ -67,7 +67,7 @@ final class SimulatedServer {
   Disk root = new Disk();
 
   private final SimulatedSite site;
-  private Optional<Process> process = Optional.empty();
+  private Optional<ProcessState> process = Optional.empty();
 
   long startedAt;
   private long lastPeerCall = -1000;
@@ -80,16 +80,16 @@ final class SimulatedServer {
     int secondsHeard;
   }
 
-  private sealed interface Process {}
+  private sealed interface ProcessState {}
 
-  private record Waiting(Formation formation, WaitReason reason) implements Process {}
+  private record Waiting(Formation formation, WaitReason reason) implements ProcessState {}
 
   private record Serving(
       SimulatedStore store,
       ClusterMonitor monitor,
       StorageBackend fenced,
       MemberResponses responses)
-      implements Process {}
+      implements ProcessState {}
 
   SimulatedServer(SimulatedSite site, String name, String host, boolean isForeign) {
     this.site = site;

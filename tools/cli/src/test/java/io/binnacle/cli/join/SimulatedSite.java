@@ -1,21 +1,21 @@
 package io.binnacle.cli.join;
 
-import java.util.ArrayList;
+import io.binnacle.cluster.join.ListedServer;
+import io.binnacle.spi.storage.StorageBackend;
 import java.time.Clock;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import io.binnacle.cluster.join.ListedServer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import io.binnacle.spi.storage.StorageBackend;
-import java.time.ZoneOffset;
 
 /// Machines, their network, their clock, and a client that writes to every ready server.
 final class SimulatedSite {

@@ -81,7 +81,7 @@ public final class HostedApiServer {
       try (BinnacleServer server = BinnacleServer.begin(settings.options(), plugins, environment)) {
         // The thread is created here so that it logs to this server's output.
         Thread stopping = Thread.ofPlatform().daemon().name("stop").unstarted(server::close);
-        stop.thenRun(stopping::start);
+        var _ = stop.thenRun(stopping::start);
         try (Registration _ = registerWhenReady(server, instruments)) {
           started.complete(null);
           return server.awaitStop() ? 0 : ProgramErrors.FAILURE;

@@ -20,7 +20,7 @@ final class ParentProcessMonitor {
     if (parent.isEmpty() || parent.get().pid() == 1 || !isTest(parent.get())) {
       return;
     }
-    parent.get().onExit().thenRun(() -> System.exit(0));
+    var _ = parent.get().onExit().thenRun(() -> System.exit(0));
   }
 
   private static boolean isTest(ProcessHandle parent) {

@@ -125,7 +125,7 @@ public final class LowDiskReclaimer {
         || files.closedLogBytes(log.getStartIndex() - 1, covered) > 0) {
       Optional<SnapshotFile> kept = files.store().keepOnlyNewest();
       if (kept.isPresent()) {
-        log.purge(Math.min(covered, kept.get().index()));
+        var _ = log.purge(Math.min(covered, kept.get().index()));
       }
     }
   }

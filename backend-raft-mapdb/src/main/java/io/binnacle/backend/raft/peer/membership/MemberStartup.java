@@ -1,7 +1,5 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.binnacle.backend.raft.machine.MemberRegistry;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.RegisteredMember;
@@ -13,8 +11,10 @@ import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -1,7 +1,5 @@
 package io.binnacle.backend.raft.peer.membership;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.binnacle.backend.raft.channel.PeerConnections;
 import io.binnacle.backend.raft.peer.call.CallKind;
 import io.binnacle.backend.raft.peer.call.StallTimeout;
@@ -15,8 +13,10 @@ import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

@@ -89,7 +89,7 @@ public final class OnlineRepair {
   void checkLiveValues() {
     StoreRevision newest = machine.store().timeline().newest();
     try {
-      newest.hash();
+      newest.hash(); // Reads every live value.
       unreadableBelow = isPending() ? newest.number() : 0;
     } catch (UncheckedIOException e) {
       whenFailed.accept(

@@ -145,16 +145,17 @@ final class Exchange {
     ChannelFuture result = transport.write(data, isLast);
     if (!result.isDone()) {
       Future<?> timeout = schedule(WRITE_TIMEOUT, this::abort);
-      result.addListener(_ -> timeout.cancel(false));
+      var _ = result.addListener(_ -> timeout.cancel(false));
     }
-    result.addListener(
-        _ -> {
-          if (result.isSuccess()) {
-            written.run();
-          } else {
-            abort();
-          }
-        });
+    var _ =
+        result.addListener(
+            _ -> {
+              if (result.isSuccess()) {
+                written.run();
+              } else {
+                abort();
+              }
+            });
   }
 
   private void abort() {

@@ -65,7 +65,7 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
   private static Future<?> scheduleClose(Channel channel) {
     Runnable close =
         () -> {
-          channel.close();
+          var _ = channel.close();
         };
     return channel.eventLoop().schedule(close, IDLE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
   }
@@ -111,16 +111,17 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (HttpUtil.is100ContinueExpected(head)) {
-      channel.writeAndFlush(
-          new DefaultFullHttpResponse(
-              HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
+      var _ =
+          channel.writeAndFlush(
+              new DefaultFullHttpResponse(
+                  HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
     }
     gateway.serve(exchange);
   }
 
   private void disconnect() {
     closing = true;
-    channel.close();
+    var _ = channel.close();
   }
 
   @Override
@@ -154,7 +155,7 @@ final class Http1Connection extends SimpleChannelInboundHandler<HttpObject> {
       if (!isHttp10 && !HttpUtil.isContentLengthSet(head)) {
         HttpUtil.setTransferEncodingChunked(head, true);
       }
-      channel.write(head);
+      var _ = channel.write(head);
     }
 
     @Override

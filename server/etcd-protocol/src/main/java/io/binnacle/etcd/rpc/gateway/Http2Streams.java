@@ -150,10 +150,11 @@ final class Http2Streams extends Http2FrameListenerDecorator {
     public void writeHead(int status, Map<String, String> headers) {
       Http2Headers head = new DefaultHttp2Headers().status(Integer.toString(status));
       headers.forEach(head::set);
-      http2
-          .encoder()
-          .writeHeaders(
-              context, stream.id(), head, 0, /* endStream= */ false, context.newPromise());
+      var _ =
+          http2
+              .encoder()
+              .writeHeaders(
+                  context, stream.id(), head, 0, /* endStream= */ false, context.newPromise());
     }
 
     @Override
@@ -181,11 +182,12 @@ final class Http2Streams extends Http2FrameListenerDecorator {
     @Override
     public void abort() {
       if (context.channel().isWritable()) {
-        http2.resetStream(context, stream.id(), Http2Error.CANCEL.code(), context.newPromise());
+        var _ =
+            http2.resetStream(context, stream.id(), Http2Error.CANCEL.code(), context.newPromise());
         context.channel().flush();
       } else {
         // The client has stopped reading the whole connection, so a reset would only be queued.
-        context.close();
+        var _ = context.close();
       }
     }
   }

@@ -197,7 +197,7 @@ class GatewayLimitsTest {
     String request = WATCH + largeMessage(bytes);
     while (output(connect(request)).isEmpty()) {
       assertThat(channels.size()).isLessThanOrEqualTo(Gateway.MAX_BUFFERED_BYTES / bytes);
-      channels.getLast().close();
+      var _ = channels.getLast().close();
     }
 
     decoder.forEach(Runnable::run);

@@ -1,8 +1,8 @@
 package io.binnacle.cli.command.dashboard;
 
-import io.binnacle.clients.http.StreamedResponse;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ClientException;
+import io.binnacle.clients.http.StreamedResponse;
 import io.binnacle.connections.BudgetedHttpConnection;
 import io.binnacle.connections.BudgetedHttpConnectionFactory;
 import io.binnacle.connections.Http1DisconnectMonitor;

@@ -56,8 +56,10 @@ final class Shutdown implements AutoCloseable {
     }
     try {
       signaled.countDown();
-      server.thenAccept(
-          started -> Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
+      var _ =
+          server.thenAccept(
+              started ->
+                  Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
       StopTimeout timeout =
           new StopTimeout(
               Duration.ofSeconds(LIMIT_SECONDS),
