@@ -1,5 +1,7 @@
 package io.binnacle.views;
 
+import io.binnacle.spi.controller.Finalizers;
+import io.binnacle.spi.controller.Owners;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -73,8 +75,7 @@ public abstract class ApiObject<T extends ApiObject<T>> extends View<T> {
 
   /// Whether the object has a `deletionTimestamp`.
   public final boolean isBeingDeleted() {
-    // Controllers call this for every pod, so it does not parse the time.
-    return metadata().json().text("deletionTimestamp").isPresent();
+    return Finalizers.isBeingDeleted(json());
   }
 
   public final MapView<String> labels() {
@@ -110,29 +111,25 @@ public abstract class ApiObject<T extends ApiObject<T>> extends View<T> {
   }
 
   public final boolean hasFinalizer(String finalizer) {
-    return metadata().finalizers().contains(finalizer);
+    return Finalizers.has(json(), finalizer);
   }
 
   /// Returns the object with a finalizer; an equal object if it has the finalizer already.
   public final T withFinalizer(String finalizer) {
-    ListView<String> finalizers = metadata().finalizers();
-    return withMetadata(
-        metadata()
-            .withFinalizers(hasFinalizer(finalizer) ? finalizers : finalizers.plus(finalizer)));
+    return wrap(Finalizers.with(json(), finalizer));
   }
 
   public final T withoutFinalizer(String finalizer) {
-    ListView<String> others = metadata().finalizers().filter(name -> !name.equals(finalizer));
-    return withMetadata(metadata().withFinalizers(others));
+    return wrap(Finalizers.without(json(), finalizer));
   }
 
   /// Returns the reference to the owner that controls this object.
   public final Optional<OwnerReference> controllerRef() {
-    return metadata().ownerReferences().find(owner -> owner.controller().orElse(false));
+    return Owners.controllerOf(json()).map(OwnerReference::of);
   }
 
   /// Whether the [#controllerRef] has the UID of `owner`.
   public final boolean isControlledBy(ApiObject<?> owner) {
-    return controllerRef().filter(reference -> reference.uid().equals(owner.uid())).isPresent();
+    return Owners.isControlledBy(json(), owner.json());
   }
 }

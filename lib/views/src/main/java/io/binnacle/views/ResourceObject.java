@@ -1,5 +1,6 @@
 package io.binnacle.views;
 
+import io.binnacle.spi.controller.Owners;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.meta.v1.OwnerReference;
@@ -45,13 +46,6 @@ public abstract class ResourceObject<T extends ResourceObject<T>> extends ApiObj
   /// Returns the reference by which this object controls another. It blocks the deletion of this
   /// object in the foreground.
   public final OwnerReference asControllerRef() {
-    GroupVersionKind kind = resourceType().kind();
-    return new OwnerReference()
-        .withApiVersion(kind.apiVersion())
-        .withKind(kind.kind())
-        .withName(name())
-        .withUid(uid())
-        .withController(true)
-        .withBlockOwnerDeletion(true);
+    return OwnerReference.of(Owners.controllerReference(resourceType().kind(), json()));
   }
 }

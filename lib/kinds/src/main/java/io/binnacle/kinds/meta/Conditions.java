@@ -1,13 +1,10 @@
 package io.binnacle.kinds.meta;
 
-import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ApiObject;
-import io.binnacle.views.ListView;
 import io.binnacle.views.View;
 import io.binnacle.views.meta.v1.Condition;
 import java.time.Instant;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Reads and sets the `status.conditions` of objects of any kind. A [Condition] has the fields that
 /// all kinds share; for the others, pass its JSON to a view such as `PodCondition`.
@@ -34,17 +31,12 @@ public final class Conditions {
   }
 
   public static Optional<Condition> find(ApiObject<?> object, String type) {
-    for (Condition condition : new Status(object).conditions()) {
-      if (condition.type().equals(type)) {
-        return Optional.of(condition);
-      }
-    }
-    return Optional.empty();
+    return io.binnacle.spi.controller.Conditions.find(object.json(), type).map(Condition::of);
   }
 
   /// Whether an object has a condition with the status `True`.
   public static boolean isTrue(ApiObject<?> object, String type) {
-    return find(object, type).filter(condition -> condition.status().equals(TRUE)).isPresent();
+    return io.binnacle.spi.controller.Conditions.isTrue(object.json(), type);
   }
 
   /// Whether an object has a condition with the same type, status, reason and message.
@@ -61,51 +53,12 @@ public final class Conditions {
   ///
   /// @param condition a [Condition], or a condition of the object's kind
   public static <T extends ApiObject<T>> T with(T object, View<?> condition, Instant now) {
-    Condition wanted = Condition.of(condition.json());
-    Optional<Condition> before = find(object, wanted.type());
-    Condition dated =
-        wanted.withLastTransitionTime(
-            before
-                .filter(found -> found.status().equals(wanted.status()))
-                .flatMap(Condition::lastTransitionTime)
-                .orElse(now));
-    ListView<Condition> all = new Status(object).conditions();
-    return withAll(
-        object,
-        before.isEmpty()
-            ? all.plus(dated)
-            : all.map(other -> other.type().equals(wanted.type()) ? dated : other));
+    return object.withJson(
+        json -> io.binnacle.spi.controller.Conditions.with(json, condition.json(), now));
   }
 
-  /// Returns an object without a condition; the same object if it has none of the type.
+  /// Returns an object without a condition; an equal object if it has none of the type.
   public static <T extends ApiObject<T>> T without(T object, String type) {
-    return find(object, type).isEmpty()
-        ? object
-        : withAll(
-            object, new Status(object).conditions().filter(other -> !other.type().equals(type)));
-  }
-
-  private static <T extends ApiObject<T>> T withAll(T object, ListView<Condition> conditions) {
-    return object.withJson(json -> json.withAt(conditions.json(), "status", "conditions"));
-  }
-
-  /// The status of an object of any kind.
-  private static final class Status extends View<Status> {
-    Status(ApiObject<?> object) {
-      this(object.json().object("status").orElse(null));
-    }
-
-    private Status(@Nullable ObjectValue json) {
-      super(json);
-    }
-
-    @Override
-    protected Status wrap(@Nullable ObjectValue json) {
-      return new Status(json);
-    }
-
-    ListView<Condition> conditions() {
-      return getList("conditions", Condition.TYPE);
-    }
+    return object.withJson(json -> io.binnacle.spi.controller.Conditions.without(json, type));
   }
 }
