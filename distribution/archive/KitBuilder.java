@@ -34,10 +34,6 @@ final class KitBuilder {
           "kits/plugin-test",
           "kits/spi-tck");
 
-  /// Their Javadoc is their manual.
-  private static final Set<String> WITH_SOURCES =
-      Set.of("spi", "embedded", "binnacle-test", "plugin-test");
-
   /// Too large for a project's version control. Without it, tests use the installed `binnacle`.
   private static final String SERVER_IN_TEST_KIT = "io/binnacle/test/binnacle.jar";
 
@@ -85,9 +81,12 @@ final class KitBuilder {
       }
     }
     kits.put(prefix + ".jar", zip(classes));
-    if (WITH_SOURCES.contains(artifact)) {
-      kits.put(prefix + "-sources.jar", zip(files(module.resolve("src/main/java"), Set.of())));
+    SortedMap<String, byte[]> sources = files(module.resolve("src/main/java"), Set.of());
+    Path generated = module.resolve("target/generated-sources").resolve(artifact);
+    if (Files.isDirectory(generated)) {
+      sources.putAll(files(generated, Set.of()));
     }
+    kits.put(prefix + "-sources.jar", zip(sources));
   }
 
   /// @param skipped names of files and directories
