@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Ends the process when its heap is exhausted, even if OutOfMemoryErrors are caught somewhere, or
 /// if none is thrown because each collection frees a little.
@@ -34,6 +35,9 @@ public final class HeapMonitor {
 
   private volatile boolean isFullOfLiveObjects;
 
+  /// Guarded by this.
+  private @Nullable Thread measurement;
+
   private HeapMonitor() {}
 
   /// Starts to monitor the heap of this process.
@@ -46,28 +50,33 @@ public final class HeapMonitor {
   }
 
   /// Adds the size of the store's data to the message that is printed when the heap is exhausted.
-  public void includeDataSize(LongSupplier data) {
+  /// Replaces the store of an earlier call.
+  public synchronized void includeDataSize(LongSupplier data) {
+    if (measurement != null) {
+      measurement.interrupt();
+    }
     // The store may block, which the monitoring thread must not.
-    Thread.ofVirtual()
-        .name("heap-data")
-        .start(
-            () -> {
-              try {
-                while (true) {
-                  TimerCoalescing.sleep(MEASURE_INTERVAL);
-                  long bytes = data.getAsLong();
-                  if (bytes > 0) {
-                    // A store that failed for lack of memory reports 0.
-                    exitMessage =
-                        EmergencyExit.message(fullHeapMessage(runtime.maxMemory(), bytes));
+    measurement =
+        Thread.ofVirtual()
+            .name("heap-data")
+            .start(
+                () -> {
+                  try {
+                    while (true) {
+                      TimerCoalescing.sleep(MEASURE_INTERVAL);
+                      long bytes = data.getAsLong();
+                      if (bytes > 0) {
+                        // A store that failed for lack of memory reports 0.
+                        exitMessage =
+                            EmergencyExit.message(fullHeapMessage(runtime.maxMemory(), bytes));
+                      }
+                    }
+                  } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                  } catch (OutOfMemoryError e) {
+                    // The last message is kept.
                   }
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              } catch (OutOfMemoryError e) {
-                // The last message is kept.
-              }
-            });
+                });
   }
 
   /// Whether live objects fill so much of the heap that there is no room for more data.

@@ -80,6 +80,13 @@ public final class Configuration {
     return new Configuration(all, file);
   }
 
+  /// Returns this configuration as if a flag had set a valid value.
+  public Configuration withFlag(Setting<?> setting, String text) {
+    Map<Setting<?>, SettingValue> all = new TreeMap<>(values);
+    all.put(setting, new SettingValue(text, setting.flag()));
+    return new Configuration(all, file);
+  }
+
   private static SettingValue effectiveValue(
       Setting<?> setting,
       Map<Setting<?>, String> flags,

@@ -191,6 +191,10 @@ public final class Setting<T> implements Comparable<Setting<?>> {
           .help(
               "Directory to load plugins from. Defaults to plugins/ next to the jar, if it exists."
                   + " Other users must not be able to modify it.");
+  public static final Setting<Boolean> WATCH_PLUGINS =
+      flag(Topic.GENERAL, "watch-plugins", OFF)
+          .help(
+              "Restart the server when a jar in the plugin directory changes. It keeps its port and its data; with --ephemeral, it starts empty. Only for the dev command.");
   public static final Setting<List<String>> DISABLE_APIS =
       flag(Topic.GENERAL, "disable-apis", NAMES)
           .help("API extensions of plugins not to serve. All others are served.");

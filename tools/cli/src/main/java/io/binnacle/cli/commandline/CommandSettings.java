@@ -32,7 +32,11 @@ record CommandSettings(Set<Setting<?>> listed) {
   /// For a member of a cluster.
   static final CommandSettings MEMBER =
       allExcept(
-          Setting.EPHEMERAL, Setting.DEFAULT_CONTROLLERS, Setting.KUBECONFIG, Setting.CONTEXT);
+          Setting.EPHEMERAL,
+          Setting.WATCH_PLUGINS,
+          Setting.DEFAULT_CONTROLLERS,
+          Setting.KUBECONFIG,
+          Setting.CONTEXT);
 
   /// For commands that send requests to a server, or use its keys.
   static final CommandSettings CLIENT = of(Setting.DATA_DIR, Setting.KUBECONFIG, Setting.CONTEXT);

@@ -18,6 +18,9 @@ public final class DevCommand {
   public static int run(CommandCall call, ServerStarter starter)
       throws SpiException, InterruptedException {
     rejectOtherCluster(call.configuration());
+    if (call.configuration().isTrue(Setting.WATCH_PLUGINS)) {
+      return RestartLoop.run(call, starter);
+    }
     EnabledExtensions extensions = enabledExtensions(call.configuration());
     return new ServerRun(starter, call, extensions, ServerRun.Mode.SINGLE).run();
   }

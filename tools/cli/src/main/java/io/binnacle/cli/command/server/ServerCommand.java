@@ -162,6 +162,9 @@ public final class ServerCommand {
       throw configuration.error(
           Setting.EPHEMERAL, "not allowed: a cluster member must keep its data");
     }
+    configuration.rejectChanged(
+        List.of(Setting.WATCH_PLUGINS),
+        "is only for \"binnacle dev\"; restart the members of a cluster one at a time");
     if (configuration.isSet(Setting.SERVERS)) {
       SecretJoin.check(configuration);
     }

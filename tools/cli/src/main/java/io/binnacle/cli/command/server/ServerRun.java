@@ -203,16 +203,21 @@ final class ServerRun {
     return lines;
   }
 
-  /// An ephemeral server without `--data-dir` uses a new directory in the system's temporary
-  /// directory.
   private static Path directory(Configuration configuration) throws StartException {
-    if (configuration.isTrue(Setting.EPHEMERAL) && !configuration.isSet(Setting.DATA_DIR)) {
-      try {
-        return Files.createTempDirectory("binnacle-");
-      } catch (IOException e) {
-        throw CommandErrors.fileFailure("--ephemeral: cannot create a temporary directory", e);
-      }
+    return needsTemporaryDirectory(configuration)
+        ? createTemporaryDirectory()
+        : configuration.dataDirectory();
+  }
+
+  static boolean needsTemporaryDirectory(Configuration configuration) {
+    return configuration.isTrue(Setting.EPHEMERAL) && !configuration.isSet(Setting.DATA_DIR);
+  }
+
+  static Path createTemporaryDirectory() throws StartException {
+    try {
+      return Files.createTempDirectory("binnacle-");
+    } catch (IOException e) {
+      throw CommandErrors.fileFailure("--ephemeral: cannot create a temporary directory", e);
     }
-    return configuration.dataDirectory();
   }
 }

@@ -7,7 +7,7 @@ import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.lifecycle.StopTimeout;
 import io.binnacle.server.lifecycle.ThreadDump;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 final class Shutdown implements AutoCloseable {
   private static final long LIMIT_SECONDS = 10;
 
-  private final CompletableFuture<BinnacleServer> server = new CompletableFuture<>();
   private final CountDownLatch signaled = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
+
+  private volatile Optional<BinnacleServer> server = Optional.empty();
 
   private Shutdown() {}
 
@@ -31,9 +32,21 @@ final class Shutdown implements AutoCloseable {
     return shutdown;
   }
 
-  /// Sets the server to stop. After an earlier signal it stops at once.
+  /// Sets the server to stop, in place of a stopped one. After an earlier signal it stops at once.
   void setServer(BinnacleServer started) {
-    server.complete(started);
+    server = Optional.of(started);
+    if (isSignaled()) {
+      stopServer();
+    }
+  }
+
+  boolean isSignaled() {
+    return signaled.getCount() == 0;
+  }
+
+  private void stopServer() {
+    server.ifPresent(
+        started -> Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
   }
 
   /// Waits for a signal, for work that comes before the server.
@@ -56,14 +69,11 @@ final class Shutdown implements AutoCloseable {
     }
     try {
       signaled.countDown();
-      var _ =
-          server.thenAccept(
-              started ->
-                  Thread.ofPlatform().daemon().name("shutdown-action").start(started::close));
+      stopServer();
       StopTimeout timeout =
           new StopTimeout(
               Duration.ofSeconds(LIMIT_SECONDS),
-              () -> server.isDone() && server.join().isDraining());
+              () -> server.filter(BinnacleServer::isDraining).isPresent());
       if (timeout.await(
           deadline -> stopped.await(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS))) {
         Runtime.getRuntime().halt(ExitStatus.CLEAN);
