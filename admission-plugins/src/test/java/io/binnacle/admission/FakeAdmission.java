@@ -8,7 +8,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
+import io.binnacle.spi.admission.ScopedResource;
 import io.binnacle.spi.admission.WebhookCall;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +120,27 @@ public final class FakeAdmission implements AdmissionContext {
   }
 
   @Override
-  public void recordWebhookCall(WebhookCall call) {
+  public void recordWebhookCall(WebhookCall call, String configuration, String cause) {
     calls.add(call);
+  }
+
+  @Override
+  public boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched) {
+    return !patched.object().equals(request.object());
+  }
+
+  @Override
+  public ObjectValue normalize(AdmissionRequest request, ObjectValue changed) {
+    return changed;
+  }
+
+  @Override
+  public Optional<ScopedResource> findResource(GroupVersionKind kind) {
+    return Optional.empty();
+  }
+
+  @Override
+  public <T> T withinRequest(Supplier<T> work) {
+    return work.get();
   }
 }

@@ -52,4 +52,9 @@ public final class FakeObjects implements ObjectReader {
   public Following follow(GroupVersionResource resource, Observer observer) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+    return follow(resource, observer);
+  }
 }

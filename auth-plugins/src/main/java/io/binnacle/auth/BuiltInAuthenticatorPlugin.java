@@ -12,7 +12,6 @@ import io.binnacle.auth.webhook.TokenWebhookAuthenticator;
 import io.binnacle.auth.x509.ClientCertificateAuthenticator;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthenticatorFactory;
 import java.util.List;
@@ -27,29 +26,29 @@ public final class BuiltInAuthenticatorPlugin implements Plugin {
   @Override
   public List<AuthenticatorFactory<?>> authenticators() {
     return List.of(
-        new Factory<>(
+        AuthenticatorFactory.of(
             "anonymous", AnonymousAuthenticator.Configuration.class, AnonymousAuthenticator::new),
         of(
             "bootstrap-token",
             context -> new BootstrapTokenAuthenticator(context.objects(), context.clock())),
-        new Factory<>("oidc", OidcConfiguration.class, OidcAuthenticator::new),
-        new Factory<>(
+        AuthenticatorFactory.of("oidc", OidcConfiguration.class, OidcAuthenticator::new),
+        AuthenticatorFactory.of(
             "request-header",
             RequestHeaderAuthenticator.Configuration.class,
             RequestHeaderAuthenticator::new),
-        new Factory<>(
+        AuthenticatorFactory.of(
             "service-account",
             ServiceAccountAuthenticator.Configuration.class,
             ServiceAccountAuthenticator::of),
-        new Factory<>(
+        AuthenticatorFactory.of(
             "token-file",
             TokenFileAuthenticator.Configuration.class,
             (settings, context) -> new TokenFileAuthenticator(settings.file(), context)),
-        new Factory<>(
+        AuthenticatorFactory.of(
             "password-file",
             TokenFileAuthenticator.Configuration.class,
             (settings, context) -> new PasswordFileAuthenticator(settings.file(), context)),
-        new Factory<>(
+        AuthenticatorFactory.of(
             "token-webhook",
             TokenWebhookAuthenticator.Configuration.class,
             TokenWebhookAuthenticator::new),
@@ -58,19 +57,7 @@ public final class BuiltInAuthenticatorPlugin implements Plugin {
 
   private static AuthenticatorFactory<?> of(
       String name, Function<PluginContext, Authenticator> constructor) {
-    return new Factory<>(name, NoSettings.class, (_, context) -> constructor.apply(context));
-  }
-
-  private interface Constructor<C> {
-    Authenticator create(C configuration, PluginContext context) throws SpiException;
-  }
-
-  private record Factory<C extends Record>(
-      String name, Class<C> configType, Constructor<C> constructor)
-      implements AuthenticatorFactory<C> {
-    @Override
-    public Authenticator create(C configuration, PluginContext context) throws SpiException {
-      return constructor.create(configuration, context);
-    }
+    return AuthenticatorFactory.of(
+        name, NoSettings.class, (_, context) -> constructor.apply(context));
   }
 }

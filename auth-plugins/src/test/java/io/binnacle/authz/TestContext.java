@@ -131,6 +131,19 @@ public record TestContext(
 
       @Override
       public void gauge(String name, DoubleSupplier value, String... tags) {}
+
+      @Override
+      public void counter(String name, DoubleSupplier total, String... tags) {}
+
+      @Override
+      public Timer timer(String name, List<Duration> buckets, String... tags) {
+        return timer(name, tags);
+      }
+
+      @Override
+      public InfoMetric info(String name, String label, String... tags) {
+        return _ -> {};
+      }
     };
   }
 }

@@ -2,8 +2,6 @@ package io.binnacle.spi;
 
 /// Implemented by extensions that can check their configuration before they are started, for
 /// example whether the files that it names exist.
-///
-/// @since 1.1
 public interface Checkable {
 
   /// Checks the configuration and changes nothing. The command `config check` calls this method on

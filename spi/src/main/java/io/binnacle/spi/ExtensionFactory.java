@@ -1,26 +1,38 @@
 package io.binnacle.spi;
 
-/// Creates one configured instance of an extension for each entry in the server's configuration.
+/// Creates the instances of an extension. Each kind of factory has a method `of` that makes one
+/// from a function:
 ///
-/// @param <C> the configuration: a record whose components are the keys of the configuration
-///   section, in kebab-case. Component types: `String`, `int`, `long`, `double`, `boolean`,
-///   `java.time.Duration`, `java.nio.file.Path`, enums, other such records, `ObjectValue` for a
-///   free-form map, and `List`, `Optional` and `Map<String, …>` of these. A component without
-///   [Default] that is not `Optional`, `List` or `Map` is required. The server does not start with
-///   an unknown key.
+/// ```java
+/// AdmissionFactory.of("limits", Config.class, (config, context) -> new Limits(config))
+/// ```
+///
+/// Thread-safe.
+///
+/// @param <C> the configuration
 /// @param <T> the type of the extension
-public interface ExtensionFactory<C extends Record, T> {
-
-  /// Returns the name of this extension in the configuration: `[a-z][a-z0-9-]*`, unique per
-  /// extension point.
-  String name();
-
-  /// Returns the class of the record that the configuration section is read into.
-  Class<C> configType();
+public interface ExtensionFactory<C extends Record, T> extends ExtensionDefinition<C> {
 
   /// Creates an instance, without I/O and without threads: those belong to [Lifecycle#start]. The
   /// instance may never be started or closed, for example by `config check`.
   ///
   /// @throws SpiException when the configuration cannot work; the message names the key
   T create(C config, PluginContext context) throws SpiException;
+
+  /// A function with the contract of [ExtensionFactory#create].
+  @FunctionalInterface
+  interface Creator<C, T> {
+    T create(C config, PluginContext context) throws SpiException;
+  }
+
+  /// A factory that calls a function. A record with the components `name`, `configType` and
+  /// `creator` implements it without any code.
+  interface Delegating<C extends Record, T> extends ExtensionFactory<C, T> {
+    Creator<C, T> creator();
+
+    @Override
+    default T create(C config, PluginContext context) throws SpiException {
+      return creator().create(config, context);
+    }
+  }
 }

@@ -1,8 +1,6 @@
 package io.binnacle.spi;
 
 /// Reads a value from files, for [PluginContext#watchFiles].
-///
-/// @since 1.2
 @FunctionalInterface
 public interface FileLoader<T> {
   /// Reads the files.

@@ -12,8 +12,6 @@ import java.net.Socket;
 /// Memory belongs to the *current request*: the API request or reconciliation for which the server
 /// has called the plugin. It is released when that ends. Thread-safe. The default methods count
 /// nothing.
-///
-/// @since 1.6
 public interface MemoryAccounting {
   /// For tests, and for code that runs without a server.
   MemoryAccounting NONE = new MemoryAccounting() {};

@@ -8,12 +8,11 @@ import java.util.function.DoubleSupplier;
 /// point and the instance, and serves them under `/metrics`.
 ///
 /// Names are `[a-z][a-z0-9_]*`; tags are alternating keys and values. Thread-safe; two calls with
-/// the same name and tags return the same meter.
+/// the same name and tags return the same meter. The meters of a controller end with its instance,
+/// so only the leader reports them.
 public interface Meters {
 
   /// Returns meters whose values nobody reads, for extensions that run without a server.
-  ///
-  /// @since 1.2
   static Meters none() {
     return new Meters() {
       @Override
@@ -27,7 +26,20 @@ public interface Meters {
       }
 
       @Override
+      public Timer timer(String name, List<Duration> buckets, String... tags) {
+        return _ -> {};
+      }
+
+      @Override
+      public void counter(String name, DoubleSupplier total, String... tags) {}
+
+      @Override
       public void gauge(String name, DoubleSupplier value, String... tags) {}
+
+      @Override
+      public InfoMetric info(String name, String label, String... tags) {
+        return _ -> {};
+      }
     };
   }
 
@@ -36,9 +48,7 @@ public interface Meters {
 
   /// Adds a counter whose total is read when metrics are collected. `total` must be quick and must
   /// not block.
-  ///
-  /// @since 1.2
-  default void counter(String name, DoubleSupplier total, String... tags) {}
+  void counter(String name, DoubleSupplier total, String... tags);
 
   /// Returns a timer, which records durations and reports their count, sum and distribution.
   Timer timer(String name, String... tags);
@@ -46,10 +56,7 @@ public interface Meters {
   /// Returns a timer whose distribution has these buckets.
   ///
   /// @param buckets the longest duration in each bucket, in ascending order
-  /// @since 1.2
-  default Timer timer(String name, List<Duration> buckets, String... tags) {
-    return timer(name, tags);
-  }
+  Timer timer(String name, List<Duration> buckets, String... tags);
 
   /// Adds a gauge: a number that is read when metrics are collected. `value` must be quick and must
   /// not block.
@@ -58,15 +65,9 @@ public interface Meters {
   /// Adds a metric whose value is always 1, and whose label `label` has a text that changes rarely,
   /// such as the hash of a configuration. The name of the metric gets the suffix `_info`. The
   /// metric appears when the text is first set.
-  ///
-  /// @since 1.2
-  default InfoMetric info(String name, String label, String... tags) {
-    return _ -> {};
-  }
+  InfoMetric info(String name, String label, String... tags);
 
   /// A metric whose label has a text.
-  ///
-  /// @since 1.2
   @FunctionalInterface
   interface InfoMetric {
     void set(String text);

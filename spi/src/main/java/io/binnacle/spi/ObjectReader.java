@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads API objects from the server's cache, with the server's own permissions.
+/// Reads API objects from the server's cache.
 ///
 /// Thread-safe. Results come from memory; they include a write as soon as the cache has received
 /// it. [#get] and [#list] throw a [SpiException] of kind [ErrorKind#UNAVAILABLE] until the storage
 /// is available; every method throws one of kind [ErrorKind#CALLER] for a resource that is not
-/// served.
+/// served, or that the reader's user may not read.
 ///
 /// ```java
 /// List<ObjectValue> pods = objects.list(GroupVersionResource.core("pods"), "default");
@@ -32,12 +32,8 @@ public interface ObjectReader {
   /// Like [#follow], but the server responds to a write only after `observer` has received the
   /// change. For objects on which the next request may depend, such as permissions. A slow observer
   /// delays these writes.
-  ///
-  /// @since 1.2
-  default Following followBeforeResponse(GroupVersionResource resource, Observer observer)
-      throws SpiException {
-    return follow(resource, observer);
-  }
+  Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException;
 
   /// Receives the objects and their changes. Called by one thread at a time, in the order of the
   /// changes; must return quickly.
@@ -70,8 +66,6 @@ public interface ObjectReader {
     /// ```java
     /// return Set.of("metadata.labels", "spec");
     /// ```
-    ///
-    /// @since 1.4
     default Set<String> observedFields() {
       return Set.of();
     }
@@ -79,8 +73,6 @@ public interface ObjectReader {
     /// Whether [#changed] reads anything but the [#observedFields] and the resourceVersion. If not,
     /// the server may omit the rest of an object, which is much faster with many objects. Has no
     /// effect without observed fields. Must always return the same, and must not throw.
-    ///
-    /// @since 1.5
     default boolean readsOtherFields() {
       return true;
     }

@@ -26,14 +26,43 @@ import java.util.List;
 /// on short-lived virtual threads, so do not keep state in thread locals.
 ///
 /// ```java
-/// public final class LedgerPlugin implements Plugin {
-///   @Override
-///   public List<StorageFactory<?>> storage() {
-///     return List.of(new LedgerFactory());
+/// public final class TeamsPlugin implements Plugin {
+///   public record Config(@Default("10") int maxPods) {}
+///
+///   public Class<Config> configType() {
+///     return Config.class;
+///   }
+///
+///   public List<AdmissionFactory<?>> admission() {
+///     return List.of(
+///         AdmissionFactory.onByDefault("teams", Config.class, (config, _) -> new Limits(config)));
+///   }
+///
+///   public List<ControllerFactory<?>> controllers() {
+///     return List.of(ControllerFactory.of("teams", Config.class, TeamController::new));
 ///   }
 /// }
 /// ```
 public interface Plugin {
+
+  /// Returns the record of the plugin's settings, which the server reads from the section
+  /// `plugins.NAME`. Every factory and every [SharedService] with this type gets them.
+  /// [ExtensionDefinition] describes such a record.
+  default Class<? extends Record> configType() {
+    return NoConfig.class;
+  }
+
+  /// Returns the files in the jar with the objects that the plugin needs, such as its CRDs and
+  /// roles. Each has YAML documents or JSON. A name is resolved as by `Class.getResource`, so
+  /// `manifests.yaml` is in the package of this class.
+  ///
+  /// The server labels the objects and applies them at startup. It upgrades them when all servers
+  /// have a higher `Binnacle-Plugin-Version`, and then deletes those that are no longer listed,
+  /// except CRDs, Namespaces, volumes and claims. It never downgrades them unasked. `binnacle
+  /// plugins uninstall` deletes them.
+  default List<String> manifests() {
+    return List.of();
+  }
 
   default List<StorageFactory<?>> storage() {
     return List.of();
@@ -64,15 +93,11 @@ public interface Plugin {
   }
 
   /// Returns the filter and score plugins for the scheduler.
-  ///
-  /// @since 1.3
   default List<SchedulerPluginFactory<?>> schedulerPlugins() {
     return List.of();
   }
 
   /// Returns the extensions that serve API requests.
-  ///
-  /// @since 1.6
   default List<ApiFactory<?>> apis() {
     return List.of();
   }

@@ -2,10 +2,11 @@ package io.binnacle.spi;
 
 /// A version of this SPI, as a plugin's manifest names it in `Binnacle-Spi`.
 ///
-/// A server with version M.n loads plugins built for M.k with k ≤ n.
+/// A server loads a plugin for its own version or an earlier one, unless the plugin uses something
+/// that a later major version has changed.
 public record SpiVersion(int major, int minor) {
   /// The version of the SPI in this jar.
-  public static final SpiVersion CURRENT = new SpiVersion(1, 6);
+  public static final SpiVersion CURRENT = new SpiVersion(2, 0);
 
   /// Reads `MAJOR.MINOR`.
   ///
@@ -22,7 +23,7 @@ public record SpiVersion(int major, int minor) {
     }
   }
 
-  /// Whether a server with this version can load a plugin built for `needed`.
+  /// Whether a server with this version has all that a plugin for `needed` can use.
   public boolean satisfies(SpiVersion needed) {
     return major == needed.major && needed.minor <= minor;
   }

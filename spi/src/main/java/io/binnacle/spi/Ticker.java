@@ -2,8 +2,6 @@ package io.binnacle.spi;
 
 /// The monotonic clock by which a server measures delays and deadlines. It is the clock of the
 /// system, except in a control plane whose clock a test can advance. Thread-safe.
-///
-/// @since 1.2
 public interface Ticker {
 
   /// Returns the time in nanoseconds, from an arbitrary origin. As with `System.nanoTime()`, only

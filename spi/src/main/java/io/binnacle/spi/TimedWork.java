@@ -3,8 +3,6 @@ package io.binnacle.spi;
 import java.util.OptionalLong;
 
 /// Work that becomes due at certain times of a [Ticker]. Thread-safe; no method blocks for long.
-///
-/// @since 1.2
 public interface TimedWork {
 
   /// Returns when work is due next, as a value of [Ticker#nanoTime]; empty when there is none.
@@ -21,7 +19,5 @@ public interface TimedWork {
 
   /// Called after a test has advanced the clock. A thread that waits for the next due time must
   /// then shorten its wait.
-  ///
-  /// @since 1.4
   default void onAdvance() {}
 }

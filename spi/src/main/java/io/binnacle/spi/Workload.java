@@ -8,8 +8,6 @@ package io.binnacle.spi;
 /// ```
 ///
 /// Thread-safe, and never blocks. The default methods describe a process without controllers.
-///
-/// @since 1.6
 public interface Workload {
   /// For tests, and for code that runs without a server.
   Workload NONE = new Workload() {};

@@ -87,7 +87,8 @@ public final class ImagePolicyWebhook implements ValidatingAdmission, Lifecycle,
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext admission) {
+  public Verdict validate(AdmissionRequest request) {
+    AdmissionContext admission = request.context();
     ObjectValue spec = reviewSpec(request);
     Webhook current = webhook.get();
     Optional<ObjectValue> cached = current.cache().find(spec);

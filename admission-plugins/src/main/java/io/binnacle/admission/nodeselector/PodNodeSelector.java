@@ -45,11 +45,11 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
   }
 
   @Override
-  public Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Mutation mutate(AdmissionRequest request) throws SpiException {
     Pod pod = object(request, Pod.TYPE);
     Map<String, String> namespaceSelector;
     try {
-      namespaceSelector = namespaceSelector(context);
+      namespaceSelector = namespaceSelector(request.context());
     } catch (InvalidSelectorException e) {
       return new Mutation.Denied(failure(e));
     }
@@ -65,10 +65,10 @@ public final class PodNodeSelector implements MutatingAdmission, ValidatingAdmis
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Verdict validate(AdmissionRequest request) throws SpiException {
     Map<String, String> selector = object(request, Pod.TYPE).spec().nodeSelector();
     try {
-      return refusal(request, selector, namespaceSelector(context))
+      return refusal(request, selector, namespaceSelector(request.context()))
           .<Verdict>map(Verdict.Denied::new)
           .orElse(Verdict.allowed());
     } catch (InvalidSelectorException e) {

@@ -46,7 +46,7 @@ public final class OwnerReferencePermissions implements ValidatingAdmission {
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Verdict validate(AdmissionRequest request) throws SpiException {
     ListView<OwnerReference> old = oldObject(request).metadata().ownerReferences();
     ListView<OwnerReference> current = object(request).metadata().ownerReferences();
     if (current.equals(old)) {
@@ -65,7 +65,7 @@ public final class OwnerReferencePermissions implements ValidatingAdmission {
       return Verdict.allowed();
     }
     for (OwnerReference owner : blocking) {
-      Verdict verdict = checkFinalizers(request, context, owner);
+      Verdict verdict = checkFinalizers(request, request.context(), owner);
       if (verdict instanceof Verdict.Denied) {
         return verdict;
       }

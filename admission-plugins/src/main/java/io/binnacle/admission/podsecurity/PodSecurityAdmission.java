@@ -59,7 +59,8 @@ public final class PodSecurityAdmission implements ValidatingAdmission {
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) {
+  public Verdict validate(AdmissionRequest request) {
+    AdmissionContext context = request.context();
     return PodSource.of(request.resource())
         .map(source -> check(source, request, context))
         .orElseGet(() -> namespaces.validate(request, context));

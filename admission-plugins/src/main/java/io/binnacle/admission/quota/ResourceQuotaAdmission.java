@@ -5,7 +5,6 @@ import io.binnacle.kinds.quota.EvaluatorRegistry;
 import io.binnacle.kinds.quota.QuotaUsageLookup;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.Operation;
@@ -56,16 +55,17 @@ public final class ResourceQuotaAdmission implements ValidatingAdmission {
 
   /// The usage of a ResourceClaim is computed from the fields of its stable version.
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Verdict validate(AdmissionRequest request) throws SpiException {
     ResourceType<ResourceClaim> claims = ResourceClaim.TYPE;
-    return validate(
+    return check(
         request.resource().qualifiedResource().equals(claims.resource().qualifiedResource())
-            ? context.convert(request, new EquivalentResource(claims.resource(), claims.kind()))
+            ? request
+                .context()
+                .convert(request, new EquivalentResource(claims.resource(), claims.kind()))
             : request);
   }
 
-  @Override
-  public Verdict validate(AdmissionRequest request) throws SpiException {
+  private Verdict check(AdmissionRequest request) throws SpiException {
     Optional<Evaluator> resourceEvaluator = registry.find(request.resource());
     if (request.key().namespace().isEmpty()
         || resourceEvaluator.isEmpty()

@@ -55,7 +55,8 @@ public final class PodTolerationRestriction implements MutatingAdmission, Valida
   }
 
   @Override
-  public Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Mutation mutate(AdmissionRequest request) throws SpiException {
+    AdmissionContext context = request.context();
     ObjectValue pod = request.object().orElse(ObjectValue.empty());
     List<Toleration> added = new ArrayList<>();
     if (request.operation() == Operation.CREATE) {
@@ -77,9 +78,9 @@ public final class PodTolerationRestriction implements MutatingAdmission, Valida
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Verdict validate(AdmissionRequest request) throws SpiException {
     List<Toleration> tolerations = Toleration.of(request.object().orElse(ObjectValue.empty()));
-    return refusal(tolerations, context)
+    return refusal(tolerations, request.context())
         .<Verdict>map(Verdict.Denied::new)
         .orElse(Verdict.allowed());
   }

@@ -1,7 +1,6 @@
 package io.binnacle.admission.unconditional;
 
 import io.binnacle.admission.AdmissionErrors;
-import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -17,7 +16,12 @@ public final class AlwaysDeny implements MutatingAdmission {
   }
 
   @Override
-  public Mutation mutate(AdmissionRequest request, AdmissionContext context) {
+  public Mutation mutate(AdmissionRequest request) {
     return AdmissionErrors.denyMutation(request, "admission control is denying all modifications");
+  }
+
+  @Override
+  public boolean seesDeleteAndConnect() {
+    return true;
   }
 }

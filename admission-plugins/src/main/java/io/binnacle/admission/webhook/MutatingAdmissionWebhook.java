@@ -44,7 +44,8 @@ public final class MutatingAdmissionWebhook extends WebhookAdmission implements 
   }
 
   @Override
-  public Mutation mutate(AdmissionRequest request, AdmissionContext context) {
+  public Mutation mutate(AdmissionRequest request) {
+    AdmissionContext context = request.context();
     try {
       List<Match> matches = find(request, context);
       if (matches.isEmpty()) {
@@ -64,6 +65,11 @@ public final class MutatingAdmissionWebhook extends WebhookAdmission implements 
     } catch (RequestRefused e) {
       return new Mutation.Denied(e.status());
     }
+  }
+
+  @Override
+  public boolean seesDeleteAndConnect() {
+    return true;
   }
 
   /// Calls the webhooks that have missed a change, and returns the object as they leave it.

@@ -35,7 +35,8 @@ public final class ValidatingAdmissionWebhook extends WebhookAdmission
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) {
+  public Verdict validate(AdmissionRequest request) {
+    AdmissionContext context = request.context();
     Optional<Status> refusal;
     try {
       List<WebhookInvocation> invocations = invocations(request, context);

@@ -51,7 +51,8 @@ class ImagePolicyWebhookTest {
         Notation.object(
             "{metadata: {name: x, namespace: ns}, spec: {containers: [{image: %s}]}}"
                 .formatted(image));
-    return plugin.validate(Requests.create(PODS, pod), admission) instanceof Verdict.Allowed;
+    return plugin.validate(Requests.create(PODS, pod).withContext(admission))
+        instanceof Verdict.Allowed;
   }
 
   @ParameterizedTest

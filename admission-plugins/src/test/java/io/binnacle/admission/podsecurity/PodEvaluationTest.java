@@ -13,6 +13,7 @@ import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.Namespace;
 import io.binnacle.views.core.v1.Pod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -48,6 +49,19 @@ class PodEvaluationTest {
     @Override
     public void gauge(String name, DoubleSupplier value, String... tags) {
       throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void counter(String name, DoubleSupplier total, String... tags) {}
+
+    @Override
+    public Timer timer(String name, List<Duration> buckets, String... tags) {
+      return timer(name, tags);
+    }
+
+    @Override
+    public InfoMetric info(String name, String label, String... tags) {
+      return _ -> {};
     }
   }
 

@@ -50,6 +50,11 @@ class PriorityAdmissionTest {
     public Following follow(GroupVersionResource resource, Observer observer) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 
   private ObjectValue ranking(String name, long value, boolean standard, String policy) {

@@ -2,6 +2,7 @@ package io.binnacle.admission.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.admission.FakeAdmission;
 import io.binnacle.admission.FakeClient;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
@@ -65,7 +66,7 @@ class ResourceQuotaAdmissionTest {
   }
 
   private String error(AdmissionRequest request) throws SpiException {
-    return switch (plugin.validate(request)) {
+    return switch (plugin.validate(request.withContext(new FakeAdmission()))) {
       case Verdict.Allowed allowed -> "";
       case Verdict.Denied denied -> {
         assertThat(denied.status().code()).isEqualTo(403);

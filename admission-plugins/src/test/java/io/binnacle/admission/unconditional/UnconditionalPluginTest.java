@@ -24,7 +24,9 @@ class UnconditionalPluginTest {
 
     assertThat(admit.validate(Requests.create(NODES, Requests.named("a"))))
         .isEqualTo(Verdict.allowed());
-    assertThat(deny.mutate(Requests.create(NODES, Requests.named("a")), new FakeAdmission()))
+    assertThat(
+            deny.mutate(
+                Requests.create(NODES, Requests.named("a")).withContext(new FakeAdmission())))
         .isInstanceOfSatisfying(
             Mutation.Denied.class,
             denied ->

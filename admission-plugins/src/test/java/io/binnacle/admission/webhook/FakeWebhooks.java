@@ -173,6 +173,11 @@ final class FakeWebhooks implements FakePluginContext, ObjectReader, WebhookClie
   }
 
   @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+    return follow(resource, observer);
+  }
+
+  @Override
   public Following follow(GroupVersionResource resource, Observer follower) {
     observer = Optional.of(follower);
     return new Following() {

@@ -52,7 +52,7 @@ class MutatingAdmissionWebhookTest {
   }
 
   private Mutation mutate() {
-    return plugin.mutate(creation(), admission);
+    return plugin.mutate(creation().withContext(admission));
   }
 
   private static ObjectValue changed(Mutation mutation) {
@@ -131,7 +131,8 @@ class MutatingAdmissionWebhookTest {
             Notation.object("{kind: UpdateOptions}"),
             true);
 
-    assertThat(plugin.mutate(request, admission)).isInstanceOf(Mutation.Unchanged.class);
+    assertThat(plugin.mutate(request.withContext(admission)))
+        .isInstanceOf(Mutation.Unchanged.class);
 
     ObjectValue review = webhooks.received.getFirst();
     String uid = review.text("request", "uid").orElseThrow();
@@ -163,7 +164,9 @@ class MutatingAdmissionWebhookTest {
     for (String label : List.of("a", "c")) {
       ObjectValue namespace =
           Notation.object("{metadata: {name: team, labels: {" + label + ": b}}}");
-      plugin.mutate(Requests.create(GroupVersionResource.core("namespaces"), namespace), admission);
+      plugin.mutate(
+          Requests.create(GroupVersionResource.core("namespaces"), namespace)
+              .withContext(admission));
     }
     assertThat(webhooks.received).hasSize(1);
     assertThat(webhooks.received.getFirst().text("request", "namespace")).contains("team");
@@ -183,7 +186,7 @@ class MutatingAdmissionWebhookTest {
     webhooks.called.clear();
 
     admission.isSecondRound = true;
-    plugin.mutate(creation().withObject(afterFirstRound), admission);
+    plugin.mutate(creation().withObject(afterFirstRound).withContext(admission));
 
     assertThat(webhooks.called).containsExactly("again");
     assertThat(admission.annotations)
@@ -199,7 +202,7 @@ class MutatingAdmissionWebhookTest {
     webhooks.called.clear();
 
     admission.isSecondRound = true;
-    plugin.mutate(creation().withObject(OBJECT.with("x", Value.of(1))), admission);
+    plugin.mutate(creation().withObject(OBJECT.with("x", Value.of(1))).withContext(admission));
 
     assertThat(webhooks.called).containsExactly("again");
   }
@@ -246,7 +249,7 @@ class MutatingAdmissionWebhookTest {
     // A conversion to another version and back adds an apiVersion.
     ObjectValue old = OBJECT.without("apiVersion");
 
-    plugin.mutate(Requests.update(CONFIGMAPS, OBJECT, old), admission);
+    plugin.mutate(Requests.update(CONFIGMAPS, OBJECT, old).withContext(admission));
 
     assertThat(webhooks.called).containsExactly("newer", "older");
     assertThat(webhooks.received.get(1).object("request", "object"))
@@ -341,7 +344,7 @@ class MutatingAdmissionWebhookTest {
             Optional.of(OBJECT),
             ObjectValue.empty(),
             false);
-    assertThat(denied(plugin.mutate(deletion, admission)).message())
+    assertThat(denied(plugin.mutate(deletion.withContext(admission))).message())
         .isEqualTo(
             "Internal error occurred: admission webhook \"it.example.com\" attempted to modify the"
                 + " object, which is not supported for this operation");
@@ -399,7 +402,7 @@ class MutatingAdmissionWebhookTest {
   void aDryRunIsRejectedByWebhooksWithSideEffects() {
     webhooks.store("a", "{url: none}", "{url: some, sideEffects: Some}");
     webhooks.answer("none", "{allowed: true}");
-    assertThat(denied(plugin.mutate(Requests.dry(creation()), admission)))
+    assertThat(denied(plugin.mutate(Requests.dry(creation()).withContext(admission))))
         .isEqualTo(
             Status.failure(
                 400,

@@ -43,9 +43,9 @@ class ValidatingAdmissionWebhookTest {
   private Verdict validate() {
     return plugin.validate(
         Requests.create(
-            GroupVersionResource.core("configmaps"),
-            Notation.object("{metadata: {name: m, namespace: team}}")),
-        admission);
+                GroupVersionResource.core("configmaps"),
+                Notation.object("{metadata: {name: m, namespace: team}}"))
+            .withContext(admission));
   }
 
   private static Status denied(Verdict verdict) {
@@ -185,12 +185,13 @@ class ValidatingAdmissionWebhookTest {
             WebhookExemptions.REGISTRATION, "v1", "validatingwebhookconfigurations");
 
     assertThat(started.handles(Operation.CREATE, configurations, "")).isTrue();
-    assertThat(started.validate(Requests.create(configurations, object), admission))
+    assertThat(started.validate(Requests.create(configurations, object).withContext(admission)))
         .isInstanceOf(Verdict.Denied.class);
     assertThat(webhooks.called).containsExactly("file");
 
     Verdict ofNode =
-        started.validate(Requests.create(GroupVersionResource.core("nodes"), object), admission);
+        started.validate(
+            Requests.create(GroupVersionResource.core("nodes"), object).withContext(admission));
     assertThat(denied(ofNode).message()).contains("file.example.com");
     assertThat(webhooks.called).containsExactlyInAnyOrder("file", "file", "api");
   }

@@ -12,7 +12,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
-import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,8 +116,7 @@ public final class OidcAuthenticator implements Authenticator, Lifecycle, Checka
       throwIfAny(errors);
     }
     JwtAuthenticatorCompiler compiler =
-        new JwtAuthenticatorCompiler(
-            context, context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()));
+        new JwtAuthenticatorCompiler(context, context.tokenTrust().issuers());
     List<ClaimRules> rules = new ArrayList<>();
     Set<String> urls = new HashSet<>();
     Set<String> discoveryUrls = new HashSet<>();

@@ -8,7 +8,6 @@ import io.binnacle.auth.serviceaccount.TokenClaims.Reference;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
@@ -44,15 +43,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private static final Duration CACHE_DURATION = Duration.ofSeconds(10);
   private static final int MAX_CACHED_TOKENS = 4_096;
 
-  /// The context for credentials without a request; ignores warnings and annotations.
-  private static final AuthenticationContext NO_REQUEST =
-      new AuthenticationContext() {
-        @Override
-        public void warn(String text) {}
-
-        @Override
-        public void annotateAudit(String key, String value) {}
-      };
+  ;
 
   /// The configuration; issuers, public keys and audiences come from the server.
   ///
@@ -70,8 +61,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
 
   /// @param trust the issuers, audiences and keys with which the token was verified
   /// @param validUntil counted from the start of the checks, and never after the token's expiry
-  private record CachedResult(
-      AuthenticationResult result, TokenNotes notes, TokenTrust trust, Instant validUntil) {}
+  private record CachedResult(AuthenticationResult result, TokenTrust trust, Instant validUntil) {}
 
   /// @param legacyValidator checks the tokens in Secrets; empty if only their signature is checked
   ServiceAccountAuthenticator(
@@ -90,9 +80,6 @@ public final class ServiceAccountAuthenticator implements Authenticator {
 
   public static ServiceAccountAuthenticator of(Configuration configuration, PluginContext context)
       throws SpiException {
-    if (context.tokenTrust().isEmpty()) {
-      throw SpiException.misconfigured("this server does not issue service account tokens");
-    }
     TokenMetrics metrics = TokenMetrics.of(context.kubernetesMeters());
     LegacyTokenValidator legacyValidator =
         new LegacyTokenValidator(
@@ -101,7 +88,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
             (secret, day) -> label(context.client(), secret, day),
             metrics);
     return new ServiceAccountAuthenticator(
-        new TokenVerifier(() -> context.tokenTrust().orElseThrow(), context::externalTokenKeys),
+        new TokenVerifier(context::tokenTrust, context::externalTokenKeys),
         new TokenBindingValidator(context.objects(), context.clock()),
         configuration.lookup() ? Optional.of(legacyValidator) : Optional.empty(),
         metrics,
@@ -110,12 +97,6 @@ public final class ServiceAccountAuthenticator implements Authenticator {
 
   @Override
   public AuthenticationResult authenticate(Credentials credentials) throws SpiException {
-    return authenticate(credentials, NO_REQUEST);
-  }
-
-  @Override
-  public AuthenticationResult authenticate(Credentials credentials, AuthenticationContext context)
-      throws SpiException {
     if (credentials.bearerToken().isEmpty()) {
       return AuthenticationResult.noOpinion();
     }
@@ -128,7 +109,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
             .find(key)
             .filter(known -> known.trust().equals(trust) && now.isBefore(known.validUntil()));
     if (cached.isPresent()) {
-      cached.get().notes().addTo(context);
+
       return cached.get().result();
     }
     try {
@@ -136,11 +117,11 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       if (claims.isEmpty()) {
         return AuthenticationResult.noOpinion();
       }
-      TokenNotes notes = new TokenNotes();
+
       AuthenticationResult result =
-          authenticate(claims.get(), token, credentials.audiences(), clock.instant(), notes);
-      cachedResults.put(key, new CachedResult(result, notes, trust, validUntil(claims.get(), now)));
-      notes.addTo(context);
+          authenticate(claims.get(), token, credentials.audiences(), clock.instant());
+      cachedResults.put(key, new CachedResult(result, trust, validUntil(claims.get(), now)));
+
       return result;
     } catch (InvalidTokenException invalid) {
       return new AuthenticationResult.Rejected(invalid.reason());
@@ -153,12 +134,9 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   }
 
   private AuthenticationResult authenticate(
-      TokenClaims claims,
-      String token,
-      Set<String> requestedAudiences,
-      Instant now,
-      TokenNotes notes)
+      TokenClaims claims, String token, Set<String> requestedAudiences, Instant now)
       throws InvalidTokenException, SpiException {
+    TokenNotes notes = new TokenNotes();
     if (claims.audiences().isEmpty()) {
       notes.annotate("legacy-token", claims.userName());
       metrics.legacy().increment();
@@ -185,7 +163,7 @@ public final class ServiceAccountAuthenticator implements Authenticator {
       }
       reportAge(claims, now, notes);
     }
-    return new AuthenticationResult.Authenticated(user(claims), HashTables.setOf(audiences));
+    return notes.resultFor(user(claims), HashTables.setOf(audiences));
   }
 
   /// Reports clients that use an outdated token. Projected tokens are valid for a year, because

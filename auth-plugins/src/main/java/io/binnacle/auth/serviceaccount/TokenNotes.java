@@ -1,13 +1,14 @@
 package io.binnacle.auth.serviceaccount;
 
-import io.binnacle.spi.authentication.AuthenticationContext;
+import io.binnacle.spi.authentication.AuthenticationResult;
+import io.binnacle.spi.model.UserInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/// The warnings and audit annotations that belong to a token. Collected when the token is verified,
-/// and added to each request with it while the result is cached. Confined to one thread until then.
+/// The warnings and audit annotations that belong to a token. Confined to one thread.
 final class TokenNotes {
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> annotations = new LinkedHashMap<>();
@@ -21,8 +22,7 @@ final class TokenNotes {
     annotations.put("authentication.k8s.io/" + name, value);
   }
 
-  void addTo(AuthenticationContext request) {
-    annotations.forEach(request::annotateAudit);
-    warnings.forEach(request::warn);
+  AuthenticationResult resultFor(UserInfo user, Set<String> audiences) {
+    return new AuthenticationResult.Authenticated(user, audiences, warnings, annotations);
   }
 }

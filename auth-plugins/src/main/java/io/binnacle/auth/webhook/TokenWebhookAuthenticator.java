@@ -11,7 +11,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.Credentials;
-import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -85,8 +84,7 @@ public final class TokenWebhookAuthenticator implements Authenticator, Lifecycle
       return AuthenticationResult.noOpinion();
     }
     String token = credentials.bearerToken().get();
-    List<String> serverAudiences =
-        context.tokenTrust().map(TokenTrust::audiences).orElse(List.of());
+    List<String> serverAudiences = context.tokenTrust().audiences();
     List<String> audiences =
         credentials.audiences().isEmpty() ? serverAudiences : List.copyOf(credentials.audiences());
     Webhook current = webhook.get();

@@ -76,6 +76,12 @@ public final class NodeAuthorizer implements Authorizer, Lifecycle {
         : new RuleSet(List.of(), List.of(), /* complete= */ true, "");
   }
 
+  /// It never denies, so a failure cannot hide a denial.
+  @Override
+  public boolean failsClosed() {
+    return false;
+  }
+
   @Override
   public Decision authorize(AccessRequest request) throws SpiException {
     Optional<String> node = nodeOf(request.user());

@@ -80,6 +80,12 @@ public final class RbacAuthorizer implements Authorizer, Lifecycle, BootstrapObj
     watches.close();
   }
 
+  /// It never denies, so a failure cannot hide a denial.
+  @Override
+  public boolean failsClosed() {
+    return false;
+  }
+
   @Override
   public Decision authorize(AccessRequest request) throws SpiException {
     return watches.decide(() -> decide(request));

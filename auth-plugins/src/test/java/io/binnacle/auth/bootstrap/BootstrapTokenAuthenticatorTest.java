@@ -62,6 +62,11 @@ class BootstrapTokenAuthenticatorTest {
           public Following follow(GroupVersionResource resource, Observer observer) {
             throw new UnsupportedOperationException();
           }
+
+          @Override
+          public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+            return follow(resource, observer);
+          }
         };
     return new BootstrapTokenAuthenticator(objects, CLOCK)
         .authenticate(

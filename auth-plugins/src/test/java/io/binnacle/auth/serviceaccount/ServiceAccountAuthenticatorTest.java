@@ -11,7 +11,6 @@ import com.nimbusds.jwt.SignedJWT;
 import io.binnacle.authz.TestContext;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authentication.TokenTrust;
@@ -82,6 +81,11 @@ class ServiceAccountAuthenticatorTest {
     public Following follow(GroupVersionResource resource, Observer observer) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 
   private final class Time extends Clock {
@@ -133,24 +137,15 @@ class ServiceAccountAuthenticatorTest {
   /// Authenticates twice, and returns what the second request gets from the cache: warnings as they
   /// are, annotations with their keys.
   private List<String> notes(String token) throws SpiException {
-    List<String> notes = new ArrayList<>();
-    AuthenticationContext request =
-        new AuthenticationContext() {
-          @Override
-          public void warn(String text) {
-            notes.add(text);
-          }
-
-          @Override
-          public void annotateAudit(String key, String value) {
-            notes.add(key + "=" + value);
-          }
-        };
     ServiceAccountAuthenticator authenticator = authenticator();
-    Credentials credentials = credentials(token);
-    authenticator.authenticate(credentials, request);
-    notes.clear();
-    authenticator.authenticate(credentials, request);
+    authenticator.authenticate(credentials(token));
+    if (!(authenticator.authenticate(credentials(token))
+        instanceof AuthenticationResult.Authenticated cached)) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    new TreeMap<>(cached.auditAnnotations()).forEach((key, value) -> notes.add(key + "=" + value));
+    notes.addAll(cached.warnings());
     return notes;
   }
 
@@ -427,7 +422,13 @@ class ServiceAccountAuthenticatorTest {
                     "u1",
                     List.of("system:serviceaccounts", "system:serviceaccounts:ns"),
                     Map.of()),
-                Set.of("api")));
+                Set.of("api"),
+                List.of(),
+                Map.of(
+                    "authentication.k8s.io/legacy-token",
+                    "system:serviceaccount:ns:sa",
+                    "authentication.k8s.io/legacy-token-manual-secret",
+                    "sa-token")));
     assertThat(used).containsExactly("sa-token 2026-01-01");
   }
 

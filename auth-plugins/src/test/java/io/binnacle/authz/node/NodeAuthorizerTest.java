@@ -46,6 +46,11 @@ class NodeAuthorizerTest {
         public void close() {}
       };
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 
   @ParameterizedTest

@@ -125,4 +125,9 @@ final class FakeObjects implements ObjectReader {
     }
     return ObjectValue.builder().put("kind", kind).put("metadata", metadata.build()).build();
   }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+    return follow(resource, observer);
+  }
 }

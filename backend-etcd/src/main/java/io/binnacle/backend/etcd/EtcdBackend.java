@@ -7,7 +7,6 @@ import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.PeerNetwork;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Deadline;
@@ -21,6 +20,7 @@ import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
   private final EtcdPlugin.Config config;
-  private final PluginContext context;
+  private final StoreContext context;
   private final KeyLayout layout;
   private final ServerDirectory directory;
   private final SessionCalls calls = new SessionCalls(this);
@@ -51,7 +51,7 @@ final class EtcdBackend implements StorageBackend, Checkable {
   private volatile boolean closed;
   private volatile boolean isStalled;
 
-  EtcdBackend(EtcdPlugin.Config config, PluginContext context) {
+  EtcdBackend(EtcdPlugin.Config config, StoreContext context) {
     this.config = config;
     this.context = context;
     this.layout = new KeyLayout(config.prefix());

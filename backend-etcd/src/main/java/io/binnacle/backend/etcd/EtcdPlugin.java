@@ -2,13 +2,12 @@ package io.binnacle.backend.etcd;
 
 import io.binnacle.backend.etcd.client.Endpoint;
 import io.binnacle.backend.etcd.client.TlsFiles;
-import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -66,10 +65,10 @@ public final class EtcdPlugin implements Plugin {
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new BuiltInStore<>("etcd", Config.class, EtcdPlugin::create));
+    return List.of(StorageFactory.of("etcd", Config.class, EtcdPlugin::create));
   }
 
-  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+  private static StorageBackend create(Config config, StoreContext context) throws SpiException {
     if (config.servers().isEmpty()) {
       throw SpiException.misconfigured(
           "the store etcd requires --etcd-servers, such as https://127.0.0.1:2379");

@@ -2,10 +2,14 @@ package io.binnacle.backend.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.spi.FileLoader;
+import io.binnacle.spi.MemoryAccounting;
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
-import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
+import io.binnacle.spi.Workload;
+import io.binnacle.spi.storage.StoreContext;
 import io.binnacle.testing.EtcdCluster;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -15,12 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// What the store needs of a server.
 ///
 /// @param failures the reasons for which the store has stopped the server
-record TestServer(Path dataDirectory, List<String> failures) implements PluginContext {
+record TestServer(Path dataDirectory, List<String> failures) implements StoreContext {
 
   TestServer(Path dataDirectory) {
     this(dataDirectory, new CopyOnWriteArrayList<>());
@@ -72,8 +77,34 @@ record TestServer(Path dataDirectory, List<String> failures) implements PluginCo
   }
 
   @Override
-  public ObjectReader objects() {
-    throw new UnsupportedOperationException();
+  public Ticker ticker() {
+    return Ticker.system();
+  }
+
+  @Override
+  public Meters kubernetesMeters() {
+    return Meters.none();
+  }
+
+  @Override
+  public MemoryAccounting memory() {
+    return MemoryAccounting.NONE;
+  }
+
+  @Override
+  public Workload workload() {
+    return Workload.NONE;
+  }
+
+  @Override
+  public String readText(Path file) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
+    T value = loader.load();
+    return () -> value;
   }
 
   @Override

@@ -1,13 +1,12 @@
 package io.binnacle.backend.h2;
 
-import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,10 +30,10 @@ public final class H2Plugin implements Plugin {
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new BuiltInStore<>("h2", Config.class, H2Plugin::create));
+    return List.of(StorageFactory.of("h2", Config.class, H2Plugin::create));
   }
 
-  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+  private static StorageBackend create(Config config, StoreContext context) throws SpiException {
     return new H2Backend(context.dataDirectory(), config.historyLimits(), context::fail);
   }
 }

@@ -4,9 +4,9 @@ import io.binnacle.spi.Default;
 import io.binnacle.spi.Entrance;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class PostgresPlugin implements Plugin {
     }
 
     @Override
-    public StorageBackend create(Config config, PluginContext context) {
+    public StorageBackend create(Config config, StoreContext context) {
       return new PostgresBackend(
           config,
           context.peers().map(PeerNetwork::name),

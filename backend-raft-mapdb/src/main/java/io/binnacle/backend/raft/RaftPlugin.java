@@ -4,14 +4,13 @@ import io.binnacle.backend.raft.peer.MemberIo;
 import io.binnacle.backend.raft.peer.MemberMeters;
 import io.binnacle.backend.raft.peer.MemberSettings;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.List;
 
@@ -58,10 +57,10 @@ public final class RaftPlugin implements Plugin {
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new BuiltInStore<>("raft-mapdb", Config.class, RaftPlugin::create));
+    return List.of(StorageFactory.of("raft-mapdb", Config.class, RaftPlugin::create));
   }
 
-  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+  private static StorageBackend create(Config config, StoreContext context) throws SpiException {
     return new RaftBackend(
         context.dataDirectory(),
         config.historyLimits(),

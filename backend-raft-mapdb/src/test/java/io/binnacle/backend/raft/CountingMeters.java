@@ -1,6 +1,8 @@
 package io.binnacle.backend.raft;
 
 import io.binnacle.spi.Meters;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -30,4 +32,17 @@ final class CountingMeters implements Meters {
 
   @Override
   public void gauge(String name, DoubleSupplier value, String... tags) {}
+
+  @Override
+  public void counter(String name, DoubleSupplier total, String... tags) {}
+
+  @Override
+  public Timer timer(String name, List<Duration> buckets, String... tags) {
+    return timer(name, tags);
+  }
+
+  @Override
+  public InfoMetric info(String name, String label, String... tags) {
+    return _ -> {};
+  }
 }

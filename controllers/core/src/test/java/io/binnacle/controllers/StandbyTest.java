@@ -117,7 +117,7 @@ class StandbyTest {
     ObjectKey key = new ObjectKey("", name);
     Optional<ObjectValue> before = Optional.ofNullable(objectsOf(address).remove(key));
     after.ifPresent(object -> objectsOf(address).put(key, object));
-    controller.changeTriggers().stream()
+    controller.triggers().stream()
         .filter(trigger -> trigger.resource().equals(address))
         .forEach(trigger -> queued.addAll(trigger.keys().of(before, after)));
   }

@@ -189,12 +189,12 @@ class PluginFolderIT {
   }
 
   @Test
-  void brokenPluginsAreNamedAndHarmNothing() throws Exception {
+  void brokenPluginsAreNamedAndPreventStartup() throws Exception {
     drop(requiredLabel);
     dropBroken(
         "missing-class.jar", POLICY_CLASS, main -> main.putValue("Binnacle-Plugin", "lacking"));
     dropBroken("missing-plugin.jar", MAIN_CLASS, main -> main.putValue("Binnacle-Plugin", "gone"));
-    dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "2.0"));
+    dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "3.0"));
     dropBroken("x-twin.jar", "", main -> main.putValue("Binnacle-Plugin-Version", "2.0"));
     Files.writeString(folder.resolve("plugins/garbage.jar"), "no jar");
     ProcessResult listed = JarProcess.run(folder, "plugins", "--plugins-dir", "plugins");
@@ -203,20 +203,18 @@ class PluginFolderIT {
         .contains("not loaded: plugins/garbage.jar: cannot be read as a jar")
         .contains("not loaded: plugins/missing-plugin.jar: cannot be loaded")
         .contains(
-            "not loaded: plugins/newer.jar: is built for SPI 2.0, but this server has SPI "
+            "not loaded: plugins/newer.jar: is built for SPI 3.0, but this server has SPI "
                 + SpiVersion.CURRENT)
         .contains("not loaded: plugins/x-twin.jar: the plugin name \"required-label\" is taken by");
-    try (JarProcess server =
-            JarProcess.ready(folder, "--store", "memory", "--plugins-dir", "plugins");
-        AdminClient admin = server.admin()) {
-      assertThat(admin.post(CONFIG_MAPS, configMap("a")).statusCode()).isEqualTo(201);
-      assertThat(server.complaints()).contains("garbage.jar", "newer.jar", "x-twin.jar");
-    }
+    ProcessResult server =
+        JarProcess.run(folder, "--ephemeral", "--plugins-dir", "plugins", "--secure-port", "0");
+    assertThat(server.errorLine()).contains("garbage.jar", "newer.jar", "x-twin.jar");
+    assertThat(server.status()).isEqualTo(2);
   }
 
   @Test
   void aBrokenPluginThatTheConfigurationNeedsPreventsStartup() throws Exception {
-    dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "2.0"));
+    dropBroken("newer.jar", "", main -> main.putValue("Binnacle-Spi", "3.0"));
     configure(
         """
         plugins-dir: plugins
@@ -224,8 +222,7 @@ class PluginFolderIT {
         """);
     ProcessResult newer = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
     assertThat(newer.errorLine())
-        .contains(
-            "enable-admission-plugins", "\"required-label\"", "newer.jar: is built for SPI 2.0");
+        .contains("cannot load a plugin", "newer.jar: is built for SPI 3.0");
     assertThat(newer.status()).isEqualTo(2);
 
     Files.delete(folder.resolve("plugins/newer.jar"));

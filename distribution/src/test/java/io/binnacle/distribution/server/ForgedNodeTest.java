@@ -10,6 +10,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ControllerOptions;
@@ -83,7 +84,8 @@ class ForgedNodeTest {
   @Test
   void theServerIsNoAdministratorToItself() throws Exception {
     try (PluginRegistry plugins =
-            PluginRegistry.load(ForgedNodeTest.class.getClassLoader(), Optional.empty());
+            PluginRegistry.load(
+                ForgedNodeTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
         BinnacleServer server = start(plugins)) {
       int port = server.address().getPort();
       String node =

@@ -6,7 +6,6 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
 import io.binnacle.spi.authentication.AuthorizationHeader;
@@ -150,7 +149,7 @@ public final class AuthenticationChain {
     for (Authenticator authenticator : authenticators) {
       AuthenticationResult result;
       try {
-        result = authenticator.authenticate(credentials, context);
+        result = authenticator.authenticate(credentials);
       } catch (SpiException e) {
         LOG.atLevel(PluginFailures.logLevel(e))
             .addKeyValue("reason", e.getMessage())
@@ -170,6 +169,8 @@ public final class AuthenticationChain {
           Set<String> common =
               requested.stream().filter(valid::contains).collect(Collectors.toSet());
           if (!common.isEmpty()) {
+            found.warnings().forEach(context::warn);
+            found.auditAnnotations().forEach(context::annotateAudit);
             UserInfo user = anonymous ? found.user() : withAuthenticatedGroup(found.user());
             return Optional.of(new AuthenticationResult.Authenticated(user, common));
           }

@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Calls the authorizers in their order; the first that allows or denies decides, and without a
-/// decision the request is forbidden. If an authorizer could not read the objects that it needs,
-/// the request fails with the store's error unless another one allows it, so that clients try
-/// again. Members of `system:masters` may do everything, as with kube-apiserver. Thread-safe.
+/// decision the request is forbidden. An authorizer that fails closed fails the request. If another
+/// could not read the objects that it needs, the request fails with the store's error unless
+/// another one allows it, so that clients try again. Members of `system:masters` may do everything,
+/// as with kube-apiserver. Thread-safe.
 ///
 /// It is an [Authorizer] itself, for admission plugins.
 public final class AuthorizationChain implements Authorizer {
@@ -138,6 +139,13 @@ public final class AuthorizationChain implements Authorizer {
             .log("authorizer failed");
         reasons.add(String.valueOf(e.getMessage()));
         readError = readError.or(() -> ApiException.causeOf(e));
+        if (authorizer.failsClosed()) {
+          errors.add(String.valueOf(e.getMessage()));
+          if (readError.isPresent()) {
+            break;
+          }
+          return new Evaluation(new Decision.Deny(""), errors);
+        }
       }
     }
     if (readError.isPresent()) {

@@ -2,10 +2,12 @@ package io.binnacle.kernel.admission;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
+import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.metrics.AdmissionMetrics;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.EquivalentResource;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Operation;
@@ -21,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Calls the admission plugins in their order. Thread-safe.
 ///
@@ -35,9 +39,13 @@ public final class AdmissionChain {
   private static final int MAX_TARGETS = 2_000;
 
   private final List<OrderedPlugin> plugins;
-  private final Map<Target, Steps> stepsByTarget = new ConcurrentHashMap<>();
+
   private final AdmissionObjectConverter objects;
   private final AdmissionMetrics metrics;
+  private volatile @Nullable KnownSteps known;
+
+  /// The steps depend on the versions in which a resource is served.
+  private record KnownSteps(ResourceCatalog resources, Map<Target, Steps> byTarget) {}
 
   /// A plugin with its name and its place in the order.
   ///
@@ -54,8 +62,16 @@ public final class AdmissionChain {
       List<Step<ValidatingAdmission>> validating,
       AdmissionMetrics.Timer validation) {}
 
+  /// @param version what the plugin handles, if that is not the request's version
   private record Step<P extends AdmissionPlugin>(
-      String name, P plugin, AdmissionMetrics.Timer timer) {
+      String name, P plugin, Optional<EquivalentResource> version, AdmissionMetrics.Timer timer) {
+
+    /// Returns the request as the plugin gets it.
+    AdmissionRequest prepare(AdmissionRequest request, RequestAdmission admission)
+        throws SpiException {
+      AdmissionRequest own = request.withContext(admission.contextOf(name));
+      return version.isPresent() ? own.context().convert(own, version.get()) : own;
+    }
 
     /// @throws ApiException if the plugin cannot take part in a dry run
     void checkDryRun(AdmissionRequest request) {
@@ -105,6 +121,7 @@ public final class AdmissionChain {
 
   private Steps stepsOf(AdmissionRequest request) {
     Target target = new Target(request.operation(), request.resource(), request.subresource());
+    Map<Target, Steps> stepsByTarget = knownSteps();
     Steps steps = stepsByTarget.get(target);
     if (steps == null) {
       String operation = target.operation().name();
@@ -122,16 +139,40 @@ public final class AdmissionChain {
     return steps;
   }
 
+  @SuppressWarnings("ReferenceEquality") // A catalog is replaced when it changes.
+  private Map<Target, Steps> knownSteps() {
+    ResourceCatalog resources = objects.resources();
+    KnownSteps current = known;
+    if (current == null || current.resources() != resources) {
+      current = new KnownSteps(resources, new ConcurrentHashMap<>());
+      known = current;
+    }
+    return current.byTarget();
+  }
+
   private <P extends AdmissionPlugin> List<Step<P>> select(
       Class<P> phase, String type, Target target) {
     List<Step<P>> steps = new ArrayList<>();
+    List<EquivalentResource> otherVersions =
+        objects.equivalents(target.resource(), target.subresource()).stream()
+            .filter(other -> other.resource().group().equals(target.resource().group()))
+            .toList();
     for (OrderedPlugin entry : plugins) {
       AdmissionPlugin plugin = entry.plugin();
-      if (phase.isInstance(plugin)
-          && plugin.handles(target.operation(), target.resource(), target.subresource())) {
+      if (!phase.isInstance(plugin)) {
+        continue;
+      }
+      Predicate<GroupVersionResource> handles =
+          resource -> plugin.handles(target.operation(), resource, target.subresource());
+      boolean handlesAsSent = handles.test(target.resource());
+      Optional<EquivalentResource> version =
+          handlesAsSent
+              ? Optional.empty()
+              : otherVersions.stream().filter(other -> handles.test(other.resource())).findFirst();
+      if (handlesAsSent || version.isPresent()) {
         AdmissionMetrics.Timer timer =
             metrics.pluginTimer(metricsName(entry.name()), type, target.operation().name());
-        steps.add(new Step<>(entry.name(), phase.cast(plugin), timer));
+        steps.add(new Step<>(entry.name(), phase.cast(plugin), version, timer));
       }
     }
     return steps;
@@ -178,14 +219,25 @@ public final class AdmissionChain {
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      Mutation mutation = step.plugin().mutate(request, admission.contextOf(step.name()));
+      boolean writes =
+          request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE;
+      if (!writes && !step.plugin().seesDeleteAndConnect()) {
+        rejected = false;
+        return request;
+      }
+      AdmissionRequest prepared = step.prepare(request, admission);
+      Mutation mutation = step.plugin().mutate(prepared);
       AdmissionRequest mutated =
           switch (mutation) {
             case Mutation.Unchanged _ -> request;
             case Mutation.Changed changed -> {
               step.warn(changed.warnings(), scope);
+              AdmissionRequest asSent =
+                  objects.convert(
+                      prepared.withObject(changed.object()),
+                      new EquivalentResource(request.resource(), request.kind()));
               yield request.withObject(
-                  objects.normalize(request, changed.object(), scope.warnings()));
+                  objects.normalize(request, asSent.object().orElseThrow(), scope.warnings()));
             }
             case Mutation.Denied denied -> throw admission.denial(denied.status());
           };
@@ -227,7 +279,7 @@ public final class AdmissionChain {
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      switch (step.plugin().validate(request, admission.contextOf(step.name()))) {
+      switch (step.plugin().validate(step.prepare(request, admission))) {
         case Verdict.Allowed allowed -> step.warn(allowed.warnings(), scope);
         case Verdict.Denied denied -> throw admission.denial(denied.status());
       }

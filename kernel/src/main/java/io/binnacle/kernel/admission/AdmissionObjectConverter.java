@@ -165,7 +165,8 @@ public final class AdmissionObjectConverter {
         object,
         oldObject,
         request.options(),
-        request.dryRun());
+        request.dryRun(),
+        request.context());
   }
 
   private ServedResource served(GroupVersionResource resource) throws SpiException {

@@ -211,11 +211,6 @@ final class RequestAdmission {
     }
 
     @Override
-    public void recordWebhookCall(WebhookCall call) {
-      recordWebhookCall(call, /* configuration= */ "", /* cause= */ "");
-    }
-
-    @Override
     public void recordWebhookCall(WebhookCall call, String configuration, String cause) {
       if (validating) {
         trace.addValidatingWebhook(call.duration());

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -113,5 +114,13 @@ public record RawRequest(
         body,
         InetAddress.getLoopbackAddress(),
         List.of());
+  }
+
+  /// Returns this request with one value for a query parameter.
+  public RawRequest withParameter(String name, String value) {
+    Map<String, List<String>> parameters = new HashMap<>(query.byName());
+    parameters.put(name, List.of(value));
+    return new RawRequest(
+        method, path, new Query(parameters), headers, body, remoteAddress, clientCertificates);
   }
 }

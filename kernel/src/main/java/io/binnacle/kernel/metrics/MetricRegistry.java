@@ -169,6 +169,10 @@ public final class MetricRegistry {
     return extensionSeries.computeIfAbsent(new SeriesId(name, labels), _ -> creator.get());
   }
 
+  void removeSeries(String name, Labels labels, Collector series) {
+    extensionSeries.remove(new SeriesId(name, labels), series);
+  }
+
   /// Returns all metrics in the Prometheus text format.
   public byte[] scrape() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -120,7 +120,7 @@ public final class Metrics implements AutoCloseable {
   /// Creates metrics for an extension.
   ///
   /// @param prefix follows `binnacle_` in their names
-  public Meters meters(String prefix) {
+  public PrefixedMeters meters(String prefix) {
     return new PrefixedMeters(registry, helpTexts, "binnacle_" + prefix + "_", List.of());
   }
 

@@ -13,16 +13,19 @@ import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /// Creates each time series of an extension as a metric of the Prometheus client, with its tags as
 /// constant labels.
-final class PrefixedMeters implements Meters {
+public final class PrefixedMeters implements Meters, AutoCloseable {
   private final MetricRegistry registry;
   private final Map<String, String> helpTexts;
   private final String prefix;
   private final List<Duration> defaultBuckets;
+  private final Map<Collector, Runnable> removals = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
 
   /// @param helpTexts by exported name
   /// @param defaultBuckets empty if timers are summaries
@@ -108,13 +111,23 @@ final class PrefixedMeters implements Meters {
       Supplier<MetricWithFixedMetadata.Builder<?, M>> builder) {
     Labels labels = Labels.of(tags);
     String help = helpTexts.getOrDefault(name, Metrics.PLUGIN_HELP);
-    Collector metric =
-        registry.series(
-            name, labels, () -> builder.get().name(name).help(help).constLabels(labels).build());
+    Supplier<Collector> creator =
+        () -> builder.get().name(name).help(help).constLabels(labels).build();
+    // A worker that outlives its controller must not bring a series back.
+    Collector metric = isClosed ? creator.get() : registry.series(name, labels, creator);
+    removals.computeIfAbsent(metric, _ -> () -> registry.removeSeries(name, labels, metric));
     if (!type.isInstance(metric)) {
       throw new IllegalArgumentException("the metric " + name + " exists with another type");
     }
     return type.cast(metric);
+  }
+
+  /// Removes the series, so that the next instance of the extension gets its own.
+  @Override
+  public void close() {
+    isClosed = true;
+    removals.values().forEach(Runnable::run);
+    removals.clear();
   }
 
   private static double seconds(Duration duration) {

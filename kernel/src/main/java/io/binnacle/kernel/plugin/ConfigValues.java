@@ -150,7 +150,7 @@ final class ConfigValues {
     String configured = text(value, path);
     List<String> allowedNames = new ArrayList<>();
     for (Object constant : type.getEnumConstants()) {
-      String name = ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String name = nameOf(constant);
       if (name.equals(configured.toLowerCase(Locale.ROOT).replace('_', '-'))) {
         return constant;
       }
@@ -158,6 +158,10 @@ final class ConfigValues {
     }
     throw new ConfigurationException(
         path, "\"" + configured + "\" is not one of " + String.join(", ", allowedNames));
+  }
+
+  static String nameOf(Object enumConstant) {
+    return ((Enum<?>) enumConstant).name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static ConfigurationException wrongType(String path, String expected, Value value) {

@@ -1,6 +1,6 @@
 package io.binnacle.kernel.plugin;
 
-import io.binnacle.spi.ExtensionFactory;
+import io.binnacle.spi.ExtensionDefinition;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.api.ApiExtension;
@@ -26,7 +26,7 @@ public record ExtensionPoint<T>(
     String key,
     String title,
     Class<T> type,
-    Function<Plugin, ? extends List<? extends ExtensionFactory<?, T>>> factories) {
+    Function<Plugin, ? extends List<? extends ExtensionDefinition<?>>> factories) {
 
   public static final ExtensionPoint<StorageBackend> STORAGE =
       new ExtensionPoint<>("storage", "store", StorageBackend.class, Plugin::storage);
@@ -53,14 +53,27 @@ public record ExtensionPoint<T>(
   public static final ExtensionPoint<ApiExtension> APIS =
       new ExtensionPoint<>("apis", "API extension", ApiExtension.class, Plugin::apis);
 
-  /// The extension points that have a section in the configuration file.
-  public static final List<ExtensionPoint<?>> WITH_SECTION =
-      List.of(
-          ENCRYPTION, STORAGE, AUDIT, AUTHORIZATION, AUTHENTICATION, ADMISSION, APIS, CONTROLLERS);
+  /// Not an extension point, but its sections are read like theirs: see [PluginSections].
+  public static final ExtensionPoint<Plugin> PLUGINS =
+      new ExtensionPoint<>("plugins", "plugin", Plugin.class, _ -> List.of());
 
   /// Every extension point, in the order in which a server creates the extensions.
   public static final List<ExtensionPoint<?>> ALL =
-      Stream.concat(WITH_SECTION.stream(), Stream.of(SCHEDULING)).toList();
+      List.of(
+          ENCRYPTION,
+          STORAGE,
+          AUDIT,
+          AUTHORIZATION,
+          AUTHENTICATION,
+          ADMISSION,
+          APIS,
+          CONTROLLERS,
+          SCHEDULING);
+
+  /// Those with a section in the configuration file. A scheduler's profile configures its plugins.
+  public static final List<ExtensionPoint<?>> WITH_SECTION =
+      Stream.concat(ALL.stream().filter(point -> !point.equals(SCHEDULING)), Stream.of(PLUGINS))
+          .toList();
 
   @Override
   public String toString() {

@@ -4,7 +4,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.api.ApiHandler;
-import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.storage.StorageException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -129,8 +129,8 @@ final class PluginBoundary {
       }
       if (result instanceof List<?> list
           && !list.isEmpty()
-          && list.stream().allMatch(ChangeTrigger.class::isInstance)) {
-        return list.stream().map(ChangeTrigger.class::cast).map(this::wrapTrigger).toList();
+          && list.stream().allMatch(Trigger.class::isInstance)) {
+        return list.stream().map(Trigger.class::cast).map(this::wrapTrigger).toList();
       }
       if (result instanceof List<?> list
           && !list.isEmpty()
@@ -144,11 +144,11 @@ final class PluginBoundary {
     }
 
     /// The server calls the function in a trigger later, for each change of an object.
-    private ChangeTrigger wrapTrigger(ChangeTrigger trigger) {
-      return new ChangeTrigger(
+    private Trigger wrapTrigger(Trigger trigger) {
+      return new Trigger(
           trigger.resource(),
           wrap(
-              ChangeTrigger.Keys.class,
+              Trigger.Keys.class,
               trigger.keys(),
               (_, failure) -> failures.accept("triggers", failure)));
     }

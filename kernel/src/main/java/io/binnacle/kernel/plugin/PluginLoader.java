@@ -2,11 +2,13 @@ package io.binnacle.kernel.plugin;
 
 import io.binnacle.kernel.plugin.LoadedPlugin.ProvidedExtension;
 import io.binnacle.kernel.plugin.PluginRegistry.Extension;
-import io.binnacle.spi.ExtensionFactory;
+import io.binnacle.spi.ExtensionDefinition;
+import io.binnacle.spi.NoConfig;
 import io.binnacle.spi.Plugin;
+import io.binnacle.spi.SpiVersion;
+import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
-import java.net.MalformedURLException;
-import java.net.URL;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PluginLoader {
   private final ClassLoader serverLoader;
   private final List<LoadedPlugin> plugins = new ArrayList<>();
-  private final List<Extension<?>> extensions = new ArrayList<>();
+  private final List<Extension> extensions = new ArrayList<>();
   private final List<PluginProblem> problems = new ArrayList<>();
   private final List<PluginClassLoader> loaders = new ArrayList<>();
   private final Map<String, Path> dropInNames = new LinkedHashMap<>();
@@ -33,8 +35,8 @@ final class PluginLoader {
     this.serverLoader = serverLoader;
   }
 
-  PluginRegistry registry() {
-    return new PluginRegistry(plugins, extensions, problems, loaders);
+  PluginRegistry registry(PluginSections sections) {
+    return new PluginRegistry(plugins, extensions, problems, loaders, sections);
   }
 
   void loadBuiltIn() {
@@ -54,10 +56,15 @@ final class PluginLoader {
                 name,
                 version == null ? "unknown" : version,
                 LoadedPlugin.BUILT_IN,
+                "",
                 Optional.empty()),
             List.of(plugin));
-      } catch (ServiceConfigurationError | RuntimeException | LinkageError e) {
-        problems.add(new PluginProblem(name, LoadedPlugin.BUILT_IN, reasonOf(e)));
+      } catch (PluginException
+          | IOException
+          | ServiceConfigurationError
+          | RuntimeException
+          | LinkageError e) {
+        problems.add(PluginProblem.warning(name, LoadedPlugin.BUILT_IN, reasonOf(e)));
       }
     }
   }
@@ -80,13 +87,15 @@ final class PluginLoader {
   private void load(PluginDescriptor descriptor) {
     PluginClassLoader loader = null;
     try {
-      loader = new PluginClassLoader(descriptor.name(), urls(descriptor.jars()), serverLoader);
+      loader = new PluginClassLoader(descriptor.name(), descriptor.jars(), serverLoader);
+      requireLinks(descriptor, loader);
       PluginBoundary boundary = new PluginBoundary(descriptor.name(), loader);
       Origin origin =
           new Origin(
               descriptor.name(),
               descriptor.version(),
               descriptor.source().toString(),
+              loader.checksum(),
               Optional.of(boundary));
       ServiceLoader<Plugin> services = ServiceLoader.load(Plugin.class, loader);
       boundary.withPluginClassLoader(
@@ -106,6 +115,24 @@ final class PluginLoader {
     }
   }
 
+  private static void requireLinks(PluginDescriptor descriptor, PluginClassLoader loader)
+      throws IOException, PluginException {
+    if (SpiVersion.CURRENT.satisfies(descriptor.spi())) {
+      return;
+    }
+    List<String> missing =
+        LinkCheck.of(
+            loader,
+            ServiceLoader.load(Plugin.class, loader).stream()
+                .map(ServiceLoader.Provider::type)
+                .toList());
+    if (!missing.isEmpty()) {
+      throw new PluginException(
+          "is built for SPI %s, and must be changed for SPI %s: %s"
+              .formatted(descriptor.spi(), SpiVersion.CURRENT, String.join("; ", missing)));
+    }
+  }
+
   private void close(@Nullable PluginClassLoader loader, PluginDescriptor descriptor) {
     if (loader == null) {
       return;
@@ -119,45 +146,84 @@ final class PluginLoader {
 
   /// The plugin that factories come from.
   private record Origin(
-      String plugin, String version, String source, Optional<PluginBoundary> boundary) {}
+      String plugin,
+      String version,
+      String source,
+      String checksum,
+      Optional<PluginBoundary> boundary) {}
 
   /// Adds all factories of a plugin, or none when one of them fails.
-  private void add(Origin origin, List<Plugin> providers) {
-    List<Extension<?>> offered = new ArrayList<>();
+  private void add(Origin origin, List<Plugin> providers) throws IOException, PluginException {
+
+    List<ProvidedExtension> provided = new ArrayList<>();
+    List<LoadedPlugin.ManifestFile> manifests = new ArrayList<>();
     for (Plugin provider : providers) {
       for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
-        collect(origin, provider, point, offered);
+        for (ExtensionDefinition<?> factory : point.factories().apply(provider)) {
+
+          provided.add(new ProvidedExtension(point, factory.name(), factory));
+        }
+      }
+      for (String name : provider.manifests()) {
+        manifests.add(readManifest(provider, name));
       }
     }
-    List<ProvidedExtension> provided = new ArrayList<>();
-    for (Extension<?> extension : offered) {
+    LoadedPlugin plugin =
+        new LoadedPlugin(
+            origin.plugin(),
+            origin.version(),
+            origin.source(),
+            origin.checksum(),
+            configType(providers),
+            manifests,
+            provided);
+    for (ProvidedExtension each : provided) {
+      Extension extension =
+          new Extension(each.point(), each.factory(), each.name(), plugin, origin.boundary());
       reportDuplicate(origin, extension);
       extensions.add(extension);
-      provided.add(new ProvidedExtension(extension.point(), extension.name()));
     }
-    plugins.add(new LoadedPlugin(origin.plugin(), origin.version(), origin.source(), provided));
+    plugins.add(plugin);
   }
 
-  private static <T> void collect(
-      Origin origin, Plugin provider, ExtensionPoint<T> point, List<Extension<?>> offered) {
-    for (ExtensionFactory<?, T> factory : point.factories().apply(provider)) {
-      offered.add(
-          new Extension<>(point, factory, factory.name(), origin.source(), origin.boundary()));
+  private static Class<? extends Record> configType(List<Plugin> providers) throws PluginException {
+    List<Class<? extends Record>> types =
+        providers.stream()
+            .<Class<? extends Record>>map(Plugin::configType)
+            .filter(type -> type != NoConfig.class)
+            .distinct()
+            .toList();
+    if (types.size() > 1) {
+      throw new PluginException(
+          "has several types of configuration, but a jar has only one: " + types);
+    }
+    return types.isEmpty() ? NoConfig.class : types.getFirst();
+  }
+
+  private static LoadedPlugin.ManifestFile readManifest(Plugin provider, String name)
+      throws IOException, PluginException {
+    try (InputStream in = provider.getClass().getResourceAsStream(name)) {
+      if (in == null) {
+        throw new PluginException(
+            "lacks the manifest \"%s\"; without a leading slash, the file must be in the package %s"
+                .formatted(name, provider.getClass().getPackageName()));
+      }
+      return new LoadedPlugin.ManifestFile(name, Bytes.wrap(in.readAllBytes()));
     }
   }
 
-  private void reportDuplicate(Origin origin, Extension<?> extension) {
-    for (Extension<?> existing : extensions) {
+  private void reportDuplicate(Origin origin, Extension extension) {
+    for (Extension existing : extensions) {
       if (existing.point().equals(extension.point()) && existing.name().equals(extension.name())) {
         problems.add(
-            new PluginProblem(
+            PluginProblem.warning(
                 origin.plugin(),
                 origin.source(),
                 extension.point().title()
                     + " \""
                     + extension.name()
                     + "\" is offered by "
-                    + existing.source()
+                    + existing.plugin().source()
                     + " too"));
         return;
       }
@@ -165,7 +231,7 @@ final class PluginLoader {
   }
 
   private static PluginProblem problem(PluginDescriptor descriptor, String message) {
-    return new PluginProblem(descriptor.name(), descriptor.source().toString(), message);
+    return PluginProblem.notLoaded(descriptor.name(), descriptor.source(), message);
   }
 
   /// The name of a built-in plugin: `h2` for `H2Plugin`, `reference-store` for
@@ -177,14 +243,6 @@ final class PluginLoader {
         .replaceFirst("Plugin$", "")
         .replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-")
         .toLowerCase(Locale.ROOT);
-  }
-
-  private static URL[] urls(List<Path> jars) throws MalformedURLException {
-    URL[] urls = new URL[jars.size()];
-    for (int i = 0; i < urls.length; i++) {
-      urls[i] = jars.get(i).toUri().toURL();
-    }
-    return urls;
   }
 
   /// Returns the reason in one line, with the root cause, since `ServiceLoader` wraps the error for

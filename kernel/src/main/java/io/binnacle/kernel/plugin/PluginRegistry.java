@@ -1,13 +1,17 @@
 package io.binnacle.kernel.plugin;
 
+import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.kernel.plugin.LoadedPlugin.ProvidedExtension;
+import io.binnacle.spi.ExtensionDefinition;
 import io.binnacle.spi.ExtensionFactory;
-import io.binnacle.spi.Meters;
+import io.binnacle.spi.NoConfig;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.ControllerFactory;
+import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,68 +19,120 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 
 /// All plugins: those in the server's own jar and those in the plugin folder.
 ///
-/// A plugin that cannot be loaded is listed in [#problems]; it is an error only when the
-/// configuration selects one of its extensions. If two extensions have the same name, a built-in
-/// one is preferred; two from the folder are an error when that name is selected. Immutable,
-/// thread-safe.
+/// A plugin that cannot be loaded is listed in [#problems]. If two extensions have the same name, a
+/// built-in one is preferred; two from the folder are an error when that name is selected.
+/// Immutable, thread-safe.
 public final class PluginRegistry implements AutoCloseable {
   private final List<LoadedPlugin> plugins;
-  private final List<Extension<?>> extensions;
+  private final List<Extension> extensions;
   private final List<PluginProblem> problems;
   private final List<PluginClassLoader> loaders;
+  private final PluginSections sections;
 
   PluginRegistry(
       List<LoadedPlugin> plugins,
-      List<Extension<?>> extensions,
+      List<Extension> extensions,
       List<PluginProblem> problems,
-      List<PluginClassLoader> loaders) {
+      List<PluginClassLoader> loaders,
+      PluginSections sections) {
     this.plugins = List.copyOf(plugins);
     this.extensions = List.copyOf(extensions);
     this.problems = List.copyOf(problems);
     this.loaders = List.copyOf(loaders);
+    this.sections = sections;
   }
 
   /// An extension's factory.
   ///
   /// @param boundary wraps the plugin's objects; empty for built-in plugins
-  record Extension<T>(
-      ExtensionPoint<T> point,
-      ExtensionFactory<?, T> factory,
+  record Extension(
+      ExtensionPoint<?> point,
+      ExtensionDefinition<?> factory,
       String name,
-      String source,
+      LoadedPlugin plugin,
       Optional<PluginBoundary> boundary) {}
 
   /// Finds and loads all plugins.
   ///
   /// @param serverLoader the class loader of the server, which has the built-in plugins
   /// @param folder the plugin folder; empty for none
-  public static PluginRegistry load(ClassLoader serverLoader, Optional<Path> folder) {
+  public static PluginRegistry load(
+      ClassLoader serverLoader, Optional<Path> folder, PluginSections sections) {
     PluginLoader loader = new PluginLoader(serverLoader);
     loader.loadBuiltIn();
     folder.ifPresent(loader::loadFolder);
-    return loader.registry();
+    return loader.registry(sections);
   }
 
   /// Returns a registry that also has a storage backend. It replaces the one of the same name.
   public PluginRegistry withStorage(StorageFactory<?> factory) {
-    List<Extension<?>> updated = new ArrayList<>(extensions);
+    List<Extension> updated = new ArrayList<>(extensions);
     updated.removeIf(
         extension ->
             extension.point().equals(ExtensionPoint.STORAGE)
                 && extension.name().equals(factory.name()));
-    updated.add(
-        new Extension<>(
-            ExtensionPoint.STORAGE,
-            factory,
+    LoadedPlugin plugin =
+        new LoadedPlugin(
             factory.name(),
+            "unknown",
             LoadedPlugin.BUILT_IN,
-            Optional.empty()));
-    return new PluginRegistry(plugins, updated, problems, loaders);
+            "",
+            NoConfig.class,
+            List.of(),
+            List.of());
+    updated.add(
+        new Extension(ExtensionPoint.STORAGE, factory, factory.name(), plugin, Optional.empty()));
+    return new PluginRegistry(plugins, updated, problems, loaders, sections);
+  }
+
+  /// Checks that a server can start with these plugins: that all in the folder are loaded, and that
+  /// their sections are valid.
+  public void checkPlugins() throws SpiException {
+    List<String> fatal =
+        problems.stream()
+            .filter(PluginProblem::preventsStartup)
+            .map(PluginProblem::toString)
+            .toList();
+    if (!fatal.isEmpty()) {
+      throw new PluginException(
+          "cannot load a plugin; replace it, or remove it from the directory: "
+              + String.join("; ", fatal));
+    }
+    List<LoadedPlugin> configurable =
+        plugins.stream().filter(plugin -> plugin.configType() != NoConfig.class).toList();
+    List<String> names = configurable.stream().map(LoadedPlugin::name).toList();
+    for (String name : sections.byPlugin().names()) {
+      if (!names.contains(name)) {
+        throw new ConfigurationException(
+            sections.pathOf(name),
+            "no installed plugin with this name has settings" + Suggestion.of(name, names));
+      }
+    }
+    for (LoadedPlugin plugin : configurable) {
+      sections.bind(plugin.name(), plugin.configType());
+    }
+  }
+
+  /// The sections that the extensions of each plugin share.
+  public PluginSections sections() {
+    return sections;
+  }
+
+  /// Returns the settings of a plugin for one of its services.
+  public <C extends Record> C settingsOf(LoadedPlugin plugin, Class<C> type) throws SpiException {
+    if (type == NoConfig.class) {
+      return type.cast(new NoConfig());
+    }
+    if (!plugin.shares(type)) {
+      throw new PluginException(
+          "a service of the plugin \"%s\" needs the settings %s; return that class from Plugin.configType"
+              .formatted(plugin.name(), type.getName()));
+    }
+    return sections.bind(plugin.name(), type);
   }
 
   /// The loaded plugins: built-in ones first, then those of the folder by name.
@@ -106,37 +162,100 @@ public final class PluginRegistry implements AutoCloseable {
   /// order of an admission plugin.
   ///
   /// @throws PluginException when there is no such extension, or several
-  public <T> ExtensionFactory<?, T> factory(ExtensionPoint<T> point, ExtensionChoice choice)
+  public ExtensionDefinition<?> factory(ExtensionPoint<?> point, ExtensionChoice choice)
       throws PluginException {
     return find(point, choice).factory();
   }
 
   /// Checks that the extension exists and that its configuration is valid, without creating it.
   public void check(ExtensionPoint<?> point, ExtensionChoice choice) throws SpiException {
-    Extension<?> extension = find(point, choice);
-    bind(extension, extension.factory(), choice);
+    Extension extension = find(point, choice);
+    bind(extension, extension.factory().configType(), choice);
   }
 
-  /// Creates a selected extension from its configuration, without starting it.
-  ///
-  /// @throws SpiException when there is no such extension, its configuration is invalid, or its
-  ///   factory fails
-  public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice, PluginContext context)
-      throws SpiException {
-    return create(point, choice, context, new PluginFailureLog(Meters.none(), context.ticker()));
-  }
-
-  /// Like [#create(ExtensionPoint, ExtensionChoice, PluginContext)], in a server.
+  /// Creates a selected extension other than a store from its configuration, without starting it.
   ///
   /// @param failures receives the failures of the extension, unless it is built in
+  /// @throws SpiException when there is no such extension, its configuration is invalid, or its
+  ///   factory fails
   public <T> T create(
       ExtensionPoint<T> point,
       ExtensionChoice choice,
       PluginContext context,
       PluginFailureLog failures)
       throws SpiException {
-    Extension<T> extension = find(point, choice);
-    return createInstance(extension, extension.factory(), choice, context, failures);
+    Extension extension = find(point, choice);
+    return create(
+        point,
+        extension,
+        choice,
+        creation(extension, (ExtensionFactory<?, ?>) extension.factory(), choice, context),
+        failures);
+  }
+
+  /// Does the same for a store, which also works without a server.
+  public StorageBackend createStore(
+      ExtensionChoice choice, StoreContext context, PluginFailureLog failures) throws SpiException {
+    Extension extension = find(ExtensionPoint.STORAGE, choice);
+    return create(
+        ExtensionPoint.STORAGE,
+        extension,
+        choice,
+        creation(extension, (StorageFactory<?>) extension.factory(), choice, context),
+        failures);
+  }
+
+  /// A call of a plugin's code.
+  @FunctionalInterface
+  private interface Call<R> {
+    R run() throws SpiException;
+  }
+
+  private <C extends Record> Call<?> creation(
+      Extension extension,
+      ExtensionFactory<C, ?> factory,
+      ExtensionChoice choice,
+      PluginContext context)
+      throws SpiException {
+    C configuration = bind(extension, factory.configType(), choice);
+    return () -> factory.create(configuration, context);
+  }
+
+  private <C extends Record> Call<?> creation(
+      Extension extension, StorageFactory<C> factory, ExtensionChoice choice, StoreContext context)
+      throws SpiException {
+    C configuration = bind(extension, factory.configType(), choice);
+    return () -> factory.create(configuration, context);
+  }
+
+  private static <T> T create(
+      ExtensionPoint<T> point,
+      Extension extension,
+      ExtensionChoice choice,
+      Call<?> creation,
+      PluginFailureLog failures)
+      throws SpiException {
+    if (extension.boundary().isEmpty()) {
+      return point.type().cast(creation.run());
+    }
+    PluginFailureLog.Source source =
+        new PluginFailureLog.Source(extension.plugin().name(), point, extension.name());
+    Call<T> reporting =
+        () -> {
+          try {
+            return point.type().cast(creation.run());
+          } catch (RuntimeException defect) {
+            failures.report(source, "create", defect);
+            throw defect;
+          }
+        };
+    return extension
+        .boundary()
+        .get()
+        .wrap(
+            point.type(),
+            callPlugin(extension, choice, reporting),
+            (method, failure) -> failures.report(source, method, failure));
   }
 
   /// Returns where to report the failures of an extension that only its caller notices, such as a
@@ -146,7 +265,7 @@ public final class PluginRegistry implements AutoCloseable {
   public BiConsumer<String, Throwable> failureReporter(
       ExtensionPoint<?> point, ExtensionChoice choice, PluginFailureLog failures)
       throws PluginException {
-    Extension<?> extension = find(point, choice);
+    Extension extension = find(point, choice);
     String plugin = extension.boundary().map(PluginBoundary::plugin).orElse(LoadedPlugin.BUILT_IN);
     PluginFailureLog.Source source = new PluginFailureLog.Source(plugin, point, extension.name());
     return (method, failure) -> {
@@ -156,40 +275,12 @@ public final class PluginRegistry implements AutoCloseable {
     };
   }
 
-  /// Returns whether a selected extension is in the server's own jar.
+  /// Returns the plugin that provides a selected extension.
   ///
   /// @throws PluginException when there is no such extension, or several
-  public boolean isBuiltIn(ExtensionPoint<?> point, ExtensionChoice choice) throws PluginException {
-    return find(point, choice).boundary().isEmpty();
-  }
-
-  private static <T, C extends Record> T createInstance(
-      Extension<T> extension,
-      ExtensionFactory<C, T> factory,
-      ExtensionChoice choice,
-      PluginContext context,
-      PluginFailureLog failures)
-      throws SpiException {
-    C configuration = bind(extension, factory, choice);
-    if (extension.boundary().isEmpty()) {
-      return factory.create(configuration, context);
-    }
-    PluginBoundary boundary = extension.boundary().get();
-    PluginFailureLog.Source source =
-        new PluginFailureLog.Source(boundary.plugin(), extension.point(), extension.name());
-    Callable<T> creation =
-        () -> {
-          try {
-            return factory.create(configuration, context);
-          } catch (RuntimeException defect) {
-            failures.report(source, "create", defect);
-            throw defect;
-          }
-        };
-    return boundary.wrap(
-        extension.point().type(),
-        callPlugin(extension, choice, creation, boundary),
-        (method, failure) -> failures.report(source, method, failure));
+  public LoadedPlugin pluginOf(ExtensionPoint<?> point, ExtensionChoice choice)
+      throws PluginException {
+    return find(point, choice).plugin();
   }
 
   /// Lets the factory of a controller check its configuration.
@@ -197,66 +288,65 @@ public final class PluginRegistry implements AutoCloseable {
   /// @throws SpiException when the server must not start with it
   public ConfigurationReport checkController(ExtensionChoice choice, PluginContext context)
       throws SpiException {
-    Extension<?> extension = find(ExtensionPoint.CONTROLLERS, choice);
+    Extension extension = find(ExtensionPoint.CONTROLLERS, choice);
     return extension.factory() instanceof ControllerFactory<?> factory
         ? checkController(extension, factory, choice, context)
         : ConfigurationReport.EMPTY;
   }
 
-  private static <C extends Record> ConfigurationReport checkController(
-      Extension<?> extension,
+  private <C extends Record> ConfigurationReport checkController(
+      Extension extension,
       ControllerFactory<C> factory,
       ExtensionChoice choice,
       PluginContext context)
       throws SpiException {
-    C configuration = bind(extension, factory, choice);
-    return extension.boundary().isEmpty()
-        ? factory.check(configuration, context)
-        : callPlugin(
-            extension,
-            choice,
-            () -> factory.check(configuration, context),
-            extension.boundary().get());
+    C configuration = bind(extension, factory.configType(), choice);
+    return callPlugin(extension, choice, () -> factory.check(configuration, context));
   }
 
-  private static <C extends Record> C bind(
-      Extension<?> extension, ExtensionFactory<C, ?> factory, ExtensionChoice choice)
+  private <C extends Record> C bind(Extension extension, Class<C> type, ExtensionChoice choice)
+      throws SpiException {
+    String plugin = extension.plugin().name();
+    if (!extension.plugin().shares(type)) {
+      return callPlugin(
+          extension, choice, () -> ConfigBinder.bind(type, choice.section(), choice.path()));
+    }
+    if (!choice.section().isEmpty()) {
+      throw new ConfigurationException(
+          choice.path(),
+          "has no effect; move its keys to the section "
+              + ExtensionPoint.PLUGINS.key()
+              + "."
+              + plugin);
+    }
+    return callPlugin(extension, choice, () -> sections.bind(plugin, type));
+  }
+
+  private static <R> R callPlugin(Extension extension, ExtensionChoice choice, Call<R> call)
       throws SpiException {
     if (extension.boundary().isEmpty()) {
-      return ConfigBinder.bind(factory.configType(), choice.section(), choice.path());
+      return call.run();
     }
-    return callPlugin(
-        extension,
-        choice,
-        () -> ConfigBinder.bind(factory.configType(), choice.section(), choice.path()),
-        extension.boundary().get());
-  }
-
-  private static <R> R callPlugin(
-      Extension<?> extension, ExtensionChoice choice, Callable<R> call, PluginBoundary boundary)
-      throws SpiException {
     try {
-      return boundary.withPluginClassLoader(call);
+      return extension.boundary().get().withPluginClassLoader(call::run);
     } catch (SpiException e) {
       throw e;
     } catch (Exception | LinkageError e) {
       throw new PluginException(
           describe(extension.point(), choice)
               + " of "
-              + extension.source()
+              + extension.plugin().source()
               + " cannot be created: "
               + e,
           e);
     }
   }
 
-  @SuppressWarnings("unchecked") // Extension points are constants, so equal ones have one type.
-  private <T> Extension<T> find(ExtensionPoint<T> point, ExtensionChoice choice)
-      throws PluginException {
-    List<Extension<T>> found = new ArrayList<>();
-    for (Extension<?> extension : extensions) {
+  private Extension find(ExtensionPoint<?> point, ExtensionChoice choice) throws PluginException {
+    List<Extension> found = new ArrayList<>();
+    for (Extension extension : extensions) {
       if (extension.point().equals(point) && extension.name().equals(choice.name())) {
-        found.add((Extension<T>) extension);
+        found.add(extension);
       }
     }
     if (found.isEmpty()) {
@@ -267,7 +357,8 @@ public final class PluginRegistry implements AutoCloseable {
       throw new PluginException(
           describe(point, choice)
               + " is offered by "
-              + String.join(" and by ", found.stream().map(Extension::source).toList()));
+              + String.join(
+                  " and by ", found.stream().map(each -> each.plugin().source()).toList()));
     }
     return found.getFirst();
   }

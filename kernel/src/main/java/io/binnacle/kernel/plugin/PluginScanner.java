@@ -64,11 +64,12 @@ final class PluginScanner {
     }
     if (pluginJars.size() != 1) {
       problems.add(
-          problem(
-              entry,
-              pluginJars.isEmpty()
-                  ? "is not a Binnacle plugin: no manifest has the entry " + NAME
-                  : "contains more than one plugin: " + fileNames(pluginJars)));
+          pluginJars.isEmpty()
+              ? PluginProblem.warning(
+                  fileName(entry),
+                  entry.toString(),
+                  "is not a Binnacle plugin: no manifest has the entry " + NAME)
+              : problem(entry, "contains more than one plugin: " + fileNames(pluginJars)));
       return Optional.empty();
     }
     Path main = pluginJars.getFirst();
@@ -87,7 +88,7 @@ final class PluginScanner {
     }
     String spiText = attributes.getValue(SPI);
     if (spiText == null) {
-      problems.add(new PluginProblem(name, entry.toString(), "the manifest lacks " + SPI));
+      problems.add(PluginProblem.notLoaded(name, entry, "the manifest lacks " + SPI));
       return Optional.empty();
     }
     SpiVersion spi;
@@ -95,15 +96,14 @@ final class PluginScanner {
       spi = SpiVersion.parse(spiText);
     } catch (IllegalArgumentException e) {
       problems.add(
-          new PluginProblem(
-              name, entry.toString(), "manifest entry " + SPI + ": " + e.getMessage()));
+          PluginProblem.notLoaded(name, entry, "manifest entry " + SPI + ": " + e.getMessage()));
       return Optional.empty();
     }
-    if (!SpiVersion.CURRENT.satisfies(spi)) {
+    if (spi.major() >= SpiVersion.CURRENT.major() && !SpiVersion.CURRENT.satisfies(spi)) {
       problems.add(
-          new PluginProblem(
+          PluginProblem.notLoaded(
               name,
-              entry.toString(),
+              entry,
               "is built for SPI " + spi + ", but this server has SPI " + SpiVersion.CURRENT));
       return Optional.empty();
     }
@@ -123,7 +123,9 @@ final class PluginScanner {
   private static List<Path> entriesOf(Path folder) throws IOException {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries
-          .filter(entry -> !fileName(entry).startsWith("."))
+          // A mounted volume has lost+found, which only root can read.
+          .filter(
+              entry -> !fileName(entry).startsWith(".") && !fileName(entry).equals("lost+found"))
           .filter(entry -> Files.isDirectory(entry) || fileName(entry).endsWith(".jar"))
           .sorted()
           .toList();
@@ -146,7 +148,7 @@ final class PluginScanner {
   }
 
   private static PluginProblem problem(Path entry, String message) {
-    return new PluginProblem(fileName(entry), entry.toString(), message);
+    return PluginProblem.notLoaded(fileName(entry), entry, message);
   }
 
   private static String reasonOf(IOException e) {

@@ -1,8 +1,8 @@
 package io.binnacle.kernel.request;
 
+import io.binnacle.kernel.access.AuthenticationContext;
 import io.binnacle.kernel.audit.AuditTrail;
 import io.binnacle.kernel.operation.Warnings;
-import io.binnacle.spi.authentication.AuthenticationContext;
 
 /// The warnings, and what the audit log records, that are collected while a request is processed.
 ///

@@ -35,7 +35,39 @@ class AuthorizationChainTest {
     Authorizer silent = answering(Decision.noOpinion());
     assertThat(decide(silent, answering(ALLOW), answering(DENY))).isEqualTo(ALLOW);
     assertThat(decide(silent, answering(DENY), answering(ALLOW))).isEqualTo(DENY);
-    assertThat(decide(failing("down"), answering(ALLOW))).isEqualTo(ALLOW);
+    assertThat(decide(failingOpen(failing("down")), answering(ALLOW))).isEqualTo(ALLOW);
+  }
+
+  private static Authorizer failingOpen(Authorizer authorizer) {
+    return new Authorizer() {
+      @Override
+      public Decision authorize(AccessRequest request) throws SpiException {
+        return authorizer.authorize(request);
+      }
+
+      @Override
+      public boolean failsClosed() {
+        return false;
+      }
+    };
+  }
+
+  @Test
+  void byDefaultAFailureDoesNotLetALaterAuthorizerAllow() {
+    ApiException unserved = ApiErrors.unavailable("the store is unavailable: no leader", 1);
+    Authorizer reading =
+        request -> {
+          throw new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "no", unserved);
+        };
+
+    assertThat(
+            catchThrowableOfType(
+                    ApiException.class, () -> decide(failing("down"), answering(ALLOW)))
+                .status()
+                .code())
+        .isEqualTo(500);
+    assertThat(catchThrowableOfType(ApiException.class, () -> decide(reading, answering(ALLOW))))
+        .isSameAs(unserved);
   }
 
   @Test
@@ -45,7 +77,7 @@ class AuthorizationChainTest {
             decide(
                 answering(new Decision.NoOpinion("first")),
                 answering(Decision.noOpinion()),
-                failing("second is down")))
+                failingOpen(failing("second is down"))))
         .isEqualTo(new Decision.NoOpinion("first\nsecond is down"));
   }
 
@@ -53,9 +85,11 @@ class AuthorizationChainTest {
   void aStoreFailureDuringAuthorizationIsRetryable() {
     ApiException unserved = ApiErrors.unavailable("the store is unavailable: no leader", 1);
     Authorizer reading =
-        request -> {
-          throw new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "no", unserved);
-        };
+        failingOpen(
+            request -> {
+              throw new SpiException(ErrorKind.UNAVAILABLE, "NOT_READY", "no", unserved);
+            });
+
     assertThat(catchThrowableOfType(ApiException.class, () -> decide(reading, failing("down"))))
         .isSameAs(unserved);
     assertThat(decide(reading, answering(ALLOW))).isEqualTo(ALLOW);

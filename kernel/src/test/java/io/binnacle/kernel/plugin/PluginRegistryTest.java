@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.apimachinery.FakePluginContext;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.Meters;
 import io.binnacle.spi.Plugin;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.SpiVersion;
+import io.binnacle.spi.Ticker;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
@@ -67,6 +69,9 @@ class PluginRegistryTest {
       "return new AuthenticationResult.Rejected(config.greeting() + \" \""
           + " + Thread.currentThread().getContextClassLoader().getName());";
 
+  private static final PluginFailureLog FAILURES =
+      new PluginFailureLog(Meters.none(), Ticker.system());
+
   @TempDir Path folder;
   private ClassLoader server;
 
@@ -84,7 +89,7 @@ class PluginRegistryTest {
   }
 
   private PluginRegistry load() {
-    return PluginRegistry.load(server, Optional.of(folder));
+    return PluginRegistry.load(server, Optional.of(folder), PluginSections.NONE);
   }
 
   private static ExtensionChoice choice(String name) {
@@ -98,7 +103,8 @@ class PluginRegistryTest {
 
   private static Authenticator make(PluginRegistry plugins, ExtensionChoice choice)
       throws SpiException {
-    return plugins.create(ExtensionPoint.AUTHENTICATION, choice, new FakePluginContext() {});
+    return plugins.create(
+        ExtensionPoint.AUTHENTICATION, choice, new FakePluginContext() {}, FAILURES);
   }
 
   @Test
@@ -106,14 +112,12 @@ class PluginRegistryTest {
     acme("acme", "gate", TELL).write(folder.resolve("acme.jar"));
     try (PluginRegistry plugins = load()) {
       assertThat(plugins.problems()).isEmpty();
-      assertThat(plugins.plugins())
-          .contains(
-              new LoadedPlugin(
-                  "acme",
-                  "1.2",
-                  folder.resolve("acme.jar").toString(),
-                  List.of(
-                      new LoadedPlugin.ProvidedExtension(ExtensionPoint.AUTHENTICATION, "gate"))));
+      LoadedPlugin acme = plugins.plugins().getLast();
+      assertThat(List.of(acme.name(), acme.version(), acme.source()))
+          .containsExactly("acme", "1.2", folder.resolve("acme.jar").toString());
+      assertThat(acme.extensions())
+          .extracting(each -> each.point() + "/" + each.name())
+          .containsExactly("authentication/gate");
       ExtensionChoice choice =
           new ExtensionChoice(
               "gate", ObjectValue.of("greeting", Value.of("hello")), "authentication.gate", "f");
@@ -121,6 +125,29 @@ class PluginRegistryTest {
       ClassLoader before = Thread.currentThread().getContextClassLoader();
       assertThat(gate.authenticate(nobody())).isEqualTo(new Rejected("hello plugin:acme"));
       assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(before);
+    }
+  }
+
+  @Test
+  void overwritingAJarDoesNotDisturbItsPlugin() throws Exception {
+    String loadsLater =
+        """
+        class Late { String text() throws Exception {
+          try (var in = Late.class.getResource("/META-INF/services/io.binnacle.spi.Plugin").openStream()) {
+            return new String(in.readAllBytes()).strip();
+          }
+        } }
+        try {
+          return new AuthenticationResult.Rejected(new Late().text());
+        } catch (Exception e) { throw new IllegalStateException(e); }
+        """;
+    Path jar = acme("acme", "gate", loadsLater).write(folder.resolve("acme.jar"));
+
+    try (PluginRegistry plugins = load()) {
+      Authenticator gate = make(plugins, choice("gate"));
+      Files.write(jar, new byte[(int) Files.size(jar)]);
+
+      assertThat(gate.authenticate(nobody())).isEqualTo(new Rejected("acme.AcmePlugin"));
     }
   }
 
@@ -171,13 +198,13 @@ class PluginRegistryTest {
   }
 
   @Test
-  void brokenJarsAreNamedAndHarmNothingElse() throws Exception {
+  void brokenJarsAreNamedAndPreventOnlyStartup() throws Exception {
     acme("good", "gate", TELL).write(folder.resolve("good.jar"));
     Files.writeString(folder.resolve("garbage.jar"), "this is no jar");
     Files.writeString(folder.resolve("notes.txt"), "nor is this");
     PluginJar.library().write(folder.resolve("library.jar"));
     acme("newer", "newer", TELL)
-        .manifest(PluginScanner.SPI, "1.7")
+        .manifest(PluginScanner.SPI, "2.1")
         .write(folder.resolve("newer.jar"));
     acme("nospi", "nospi", TELL).without(PluginScanner.SPI).write(folder.resolve("nospi.jar"));
     PluginJar.named("empty").write(folder.resolve("empty.jar"));
@@ -206,7 +233,7 @@ class PluginRegistryTest {
               line ->
                   assertThat(line)
                       .isEqualTo(
-                          "newer.jar: is built for SPI 1.7, but this server has SPI "
+                          "newer.jar: is built for SPI 2.1, but this server has SPI "
                               + SpiVersion.CURRENT),
               line -> assertThat(line).isEqualTo("nospi.jar: the manifest lacks Binnacle-Spi"),
               line ->
@@ -215,13 +242,17 @@ class PluginRegistryTest {
                           "empty.jar: META-INF/services has no entry for io.binnacle.spi.Plugin"),
               line -> assertThat(line).startsWith("absent.jar: ").contains("acme.Nowhere"),
               line -> assertThat(line).startsWith("lacking.jar: ").contains("acme.Missing"));
+      assertThatThrownBy(plugins::checkPlugins)
+          .hasMessageContainingAll(
+              "cannot load a plugin", "garbage.jar", "newer.jar", "lacking.jar")
+          .hasMessageNotContaining("library.jar");
       assertThat(make(plugins, choice("gate")).authenticate(nobody()))
           .isEqualTo(new Rejected("none plugin:good"));
       assertThatThrownBy(() -> make(plugins, choice("newer")))
           .isInstanceOf(PluginException.class)
           .hasMessageContainingAll(
               "--authenticators: unknown authenticator \"newer\"",
-              "newer.jar: is built for SPI 1.7, but this server has SPI " + SpiVersion.CURRENT);
+              "newer.jar: is built for SPI 2.1, but this server has SPI " + SpiVersion.CURRENT);
     }
   }
 
@@ -233,7 +264,7 @@ class PluginRegistryTest {
     try (PluginRegistry plugins = load()) {
       assertThat(plugins.problems())
           .containsExactly(
-              new PluginProblem(
+              PluginProblem.warning(
                   "second",
                   folder.resolve("b.jar").toString(),
                   "authenticator \"gate\" is offered by " + folder.resolve("a.jar") + " too"));
@@ -257,7 +288,7 @@ class PluginRegistryTest {
           public static final class Factory implements StorageFactory<Config> {
             public String name() { return "memory"; }
             public Class<Config> configType() { return Config.class; }
-            public StorageBackend create(Config config, PluginContext context) { throw new IllegalStateException("the drop-in"); }
+            public StorageBackend create(Config config, StoreContext context) { throw new IllegalStateException("the drop-in"); }
           }
           @Override public List<StorageFactory<?>> storage() { return List.of(new Factory()); }
         }
@@ -271,8 +302,7 @@ class PluginRegistryTest {
           .extracting(PluginProblem::message)
           .containsExactly("store \"memory\" is offered by built-in too");
       ExtensionChoice memory = ExtensionChoice.of(ExtensionPoint.STORAGE, "memory", "--store");
-      StorageBackend backend =
-          plugins.create(ExtensionPoint.STORAGE, memory, new FakePluginContext() {});
+      StorageBackend backend = plugins.createStore(memory, new FakePluginContext() {}, FAILURES);
       assertThat(backend.getClass().getClassLoader()).isSameAs(getClass().getClassLoader());
     }
   }
@@ -351,7 +381,8 @@ class PluginRegistryTest {
           plugins.create(
               ExtensionPoint.ADMISSION,
               ExtensionChoice.of(ExtensionPoint.ADMISSION, "policy", "f"),
-              new FakePluginContext() {});
+              new FakePluginContext() {},
+              FAILURES);
       AdmissionRequest request =
           new AdmissionRequest(
               Operation.CREATE,

@@ -27,10 +27,8 @@ import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.memory.MemoryBudget;
-import io.binnacle.spi.authentication.AuthenticationContext;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.Authenticator;
-import io.binnacle.spi.authentication.Credentials;
 import io.binnacle.spi.authorization.AccessRequest;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.spi.authorization.Decision;
@@ -43,10 +41,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +62,8 @@ class RequestPipelineTest {
   private final List<OperationRequest> done = new ArrayList<>();
   private volatile boolean allowed = true;
   private OperationDispatcher operations = request -> ok();
-  private Consumer<AuthenticationContext> authenticated = context -> {};
+  private List<String> tokenWarnings = List.of();
+  ;
 
   /// What was passed on to another server.
   private final List<AuthorizedCall> passedOn = new ArrayList<>();
@@ -123,21 +122,10 @@ class RequestPipelineTest {
   }
 
   private Authenticator authenticator() {
-    return new Authenticator() {
-      @Override
-      public AuthenticationResult authenticate(Credentials credentials) {
-        return credentials.bearerToken().filter("good"::equals).isPresent()
-            ? new AuthenticationResult.Authenticated(ALICE)
+    return credentials ->
+        credentials.bearerToken().filter("good"::equals).isPresent()
+            ? new AuthenticationResult.Authenticated(ALICE, Set.of(), tokenWarnings, Map.of())
             : AuthenticationResult.noOpinion();
-      }
-
-      @Override
-      public AuthenticationResult authenticate(
-          Credentials credentials, AuthenticationContext context) {
-        authenticated.accept(context);
-        return authenticate(credentials);
-      }
-    };
   }
 
   private static ObjectValue status(Response response) {
@@ -407,7 +395,7 @@ class RequestPipelineTest {
 
   @Test
   void authenticatorsAddWarnings() {
-    authenticated = context -> context.warn("an old token");
+    tokenWarnings = List.of("an old token");
     assertThat(pipeline().handle(request("/api/v1/gizmos")).headers())
         .contains(new Header("Warning", "299 - \"an old token\""));
   }

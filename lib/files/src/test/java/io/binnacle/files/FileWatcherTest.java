@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,19 @@ class FileWatcherTest {
             @Override
             public void gauge(String name, DoubleSupplier value, String... tags) {
               metrics.put(name + List.of(tags), value);
+            }
+
+            @Override
+            public void counter(String name, DoubleSupplier total, String... tags) {}
+
+            @Override
+            public Timer timer(String name, List<Duration> buckets, String... tags) {
+              return timer(name, tags);
+            }
+
+            @Override
+            public InfoMetric info(String name, String label, String... tags) {
+              return _ -> {};
             }
           });
 

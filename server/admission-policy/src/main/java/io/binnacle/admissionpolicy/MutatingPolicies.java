@@ -3,7 +3,6 @@ package io.binnacle.admissionpolicy;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -44,9 +43,8 @@ final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
   }
 
   @Override
-  public Mutation mutate(AdmissionRequest admissionRequest, AdmissionContext context)
-      throws SpiException {
-    PolicyRequest request = request(admissionRequest, context);
+  public Mutation mutate(AdmissionRequest admissionRequest) throws SpiException {
+    PolicyRequest request = request(admissionRequest, admissionRequest.context());
     Optional<Status> notReady = refusalIfNotReady(request);
     if (notReady.isPresent()) {
       return new Mutation.Denied(notReady.get());
@@ -55,5 +53,10 @@ final class MutatingPolicies extends PolicyAdmission<MutatingExpressions>
     return selected.isEmpty()
         ? new Mutation.Unchanged()
         : new MutatingEvaluation(request, cachingAuthorizer()).mutate(selected);
+  }
+
+  @Override
+  public boolean seesDeleteAndConnect() {
+    return true;
   }
 }

@@ -10,7 +10,6 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
@@ -58,9 +57,8 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
   }
 
   @Override
-  public Verdict validate(AdmissionRequest admissionRequest, AdmissionContext context)
-      throws SpiException {
-    PolicyRequest request = request(admissionRequest, context);
+  public Verdict validate(AdmissionRequest admissionRequest) throws SpiException {
+    PolicyRequest request = request(admissionRequest, admissionRequest.context());
     Optional<Status> notReady = refusalIfNotReady(request);
     if (notReady.isPresent()) {
       return new Verdict.Denied(notReady.get());

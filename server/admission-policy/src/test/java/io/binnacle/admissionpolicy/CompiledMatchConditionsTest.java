@@ -112,8 +112,8 @@ class CompiledMatchConditionsTest {
     }
 
     @Override
-    public Verdict validate(AdmissionRequest request, AdmissionContext context)
-        throws SpiException {
+    public Verdict validate(AdmissionRequest request) throws SpiException {
+      AdmissionContext context = request.context();
       EquivalentResource version1 =
           context.equivalentResources().stream()
               .filter(equivalent -> equivalent.resource().version().equals("v1"))

@@ -74,6 +74,11 @@ final class FakeContext implements FakePluginContext, ObjectReader {
   }
 
   @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+    return follow(resource, observer);
+  }
+
+  @Override
   public Following follow(GroupVersionResource resource, Observer observer) {
     observers.computeIfAbsent(resource, _ -> new ArrayList<>()).add(observer);
     of(resource).forEach(observer::changed);

@@ -52,6 +52,11 @@ class LocalApiServiceControllerTest {
     public Following follow(GroupVersionResource resource, Observer observer) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 
   private void start() {

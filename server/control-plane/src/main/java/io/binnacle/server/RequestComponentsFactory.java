@@ -147,7 +147,7 @@ final class RequestComponentsFactory {
 
     AdmissionChain admission =
         new AdmissionChain(
-            extensions.startAdmission(authorization),
+            extensions.startAdmission(),
             new AdmissionObjectConverter(
                 api.catalog(),
                 api.objects()::get,
@@ -189,6 +189,7 @@ final class RequestComponentsFactory {
                 runtime.random()),
             options.connections().requestTimeout(),
             runtime.time());
+    extensions.connect(authorization, pipeline);
     return new RequestComponents(
         keys,
         options.serviceRanges(),

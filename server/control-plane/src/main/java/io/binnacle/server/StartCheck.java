@@ -4,6 +4,7 @@ import io.binnacle.cluster.rotation.DerivedKey;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.manifests.plugin.PluginObjects;
 import io.binnacle.server.authorization.AuthorizationMetrics;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.encryption.ConfiguredEncryption;
@@ -21,7 +22,6 @@ import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.Checkable;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authorization.Decision;
 import io.binnacle.tls.EtcdPki;
 import io.binnacle.tls.FrontProxyTls;
 import io.binnacle.tls.Pki;
@@ -64,6 +64,7 @@ public final class StartCheck {
     try (Unstarted server = Unstarted.of(options, plugins)) {
       createAndCheck(server.extensions(), ExtensionPoint.STORAGE, List.of(options.storage()));
       server.checkRequestExtensions();
+      PluginObjects.check(plugins.plugins());
       return server.controllers().strictly(options.pkiDirectory());
     }
   }
@@ -99,7 +100,7 @@ public final class StartCheck {
               options,
               plugins,
               runtime,
-              api.client(),
+              api,
               Optional.empty(),
               options.peers().map(UnstartedPeerNetwork::new));
       return new Unstarted(options, runtime, extensions);
@@ -130,7 +131,7 @@ public final class StartCheck {
 
     void checkAdmission() throws SpiException {
       for (ExtensionChoice choice : options.admission()) {
-        checked(extensions.createAdmission(choice, _ -> Decision.noOpinion()));
+        checked(extensions.create(ExtensionPoint.ADMISSION, choice));
       }
     }
 

@@ -9,6 +9,7 @@ import io.binnacle.cluster.upgrade.ApiUsage;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.ManifestLoader;
+import io.binnacle.manifests.plugin.PluginObjects;
 import io.binnacle.server.bootstrap.ServerBootstrap;
 import io.binnacle.server.doctor.KeyChecks;
 import io.binnacle.server.doctor.PluginApiChecks;
@@ -90,6 +91,8 @@ final class Startup {
   /// Stays closed if the server runs no controllers of plugins.
   private final Gate<ControllerManager> controllers = new Gate<>();
 
+  private final Gate<PluginObjects> pluginObjects = new Gate<>();
+
   Startup(
       ServerOptions options, PluginRegistry plugins, ServerOrigin origin, ServerRuntime runtime) {
     this.options = options;
@@ -114,7 +117,7 @@ final class Startup {
             options,
             plugins,
             runtime,
-            api.client(),
+            api,
             Optional.of(keys.tokenSigner()),
             peers.map(PeerNetwork.class::cast));
     closeAt(ShutdownStage.EXTENSIONS, extensions);
@@ -195,7 +198,8 @@ final class Startup {
                   keys.certificates().tokenKeys()),
               new StoredObjectChecks(
                   api.catalog(), () -> openStore.current().map(OpenStore::objects)),
-              new PluginApiChecks(() -> openStore.current().map(OpenStore::pluginApis)),
+              new PluginApiChecks(
+                  () -> openStore.current().map(OpenStore::pluginApis), pluginObjects::current),
               usage,
               other -> StartCheck.forRestart(other, plugins));
       administration.open(services);
@@ -261,7 +265,7 @@ final class Startup {
     return new StorageComponents(
         backend,
         observed,
-        new ServerLeadership(observed, options),
+        new ServerLeadership(observed, options, plugins.plugins()),
         existed,
         ConfiguredEncryption.start(options, runtime, extensions),
         origin.ownsKeys()
@@ -378,8 +382,9 @@ final class Startup {
     bootstrap.startKernelControllers();
     api.objects().awaitSynced();
     // After the server's own controllers, which serve CRDs, and before those of plugins.
+    pluginObjects.open(bootstrap.installPlugins());
     ManifestLoader.load(options.manifests(), manifestTarget(options, api, store, open));
-    Optional<ControllerManager> created = bootstrap.createControllerManager();
+    Optional<ControllerManager> created = bootstrap.createControllerManager(pluginObjects.await());
     if (created.isPresent()) {
       ControllerManager manager = created.get();
       boolean isFirstRun = manager.isFirstRun();

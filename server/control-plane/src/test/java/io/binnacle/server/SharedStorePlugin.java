@@ -11,6 +11,7 @@ import io.binnacle.httpserver.TlsPolicy;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ConnectionOptions;
@@ -35,6 +36,7 @@ import io.binnacle.spi.encryption.KeyManagementFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.ServiceProviders;
 import java.io.IOException;
@@ -136,7 +138,9 @@ public final class SharedStorePlugin implements Plugin {
   static PluginRegistry registry(Path scratch) throws IOException {
     List<Class<?>> plugins = List.of(SharedStorePlugin.class, AdmissionPolicyPlugin.class);
     return PluginRegistry.load(
-        ServiceProviders.only(Plugin.class, plugins, scratch), Optional.empty());
+        ServiceProviders.only(Plugin.class, plugins, scratch),
+        Optional.empty(),
+        PluginSections.NONE);
   }
 
   @Override
@@ -193,7 +197,7 @@ public final class SharedStorePlugin implements Plugin {
     }
 
     @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
+    public StorageBackend create(Config config, StoreContext context) throws SpiException {
       StorageBackend member = MEMBERS.get(context.dataDirectory());
       if (member == null) {
         throw SpiException.misconfigured("no member for " + context.dataDirectory());

@@ -5,8 +5,9 @@ import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
+import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
@@ -28,10 +29,15 @@ final class ControllerInstance {
   private final SharedInformerFactory informers;
   private final Set<SharedInformer> usedInformers = ConcurrentHashMap.newKeySet();
   private final List<Runnable> subscriptions = new ArrayList<>();
+  private final EnabledController.Created created;
   private final Controller controller;
   private final WorkQueue queue;
   private volatile WriteFence fence;
   private boolean isSubscribed;
+
+  /// False while the controller's roles may not exist yet.
+  private volatile boolean checksInformers;
+
   private Optional<GroupVersionResource> disabledResource = Optional.empty();
 
   ControllerInstance(
@@ -43,8 +49,9 @@ final class ControllerInstance {
     this.enabled = enabled;
     this.informers = informers;
     this.fence = initialFence;
-    this.controller =
+    this.created =
         enabled.creator().create(this::useInformer, (store, commit) -> fence.commit(store, commit));
+    this.controller = created.controller();
     this.queue =
         new WorkQueue(
             dependencies.metrics().recorder(enabled.name()), dependencies.time(), this::isUrgent);
@@ -52,6 +59,10 @@ final class ControllerInstance {
 
   Controller controller() {
     return controller;
+  }
+
+  ControllerClient client() {
+    return created.client();
   }
 
   WorkQueue queue() {
@@ -68,7 +79,8 @@ final class ControllerInstance {
   }
 
   /// Lets the triggers receive objects before this server has a term.
-  void standBy() {
+  void standBy() throws SpiException {
+    requireWatches();
     // In this order, so that the keys with which a controller begins stay ahead of the backlog.
     controller.setQueue(queue);
     queue.setStandingBy(true);
@@ -80,9 +92,11 @@ final class ControllerInstance {
     return queue.isClosed() || !usedInformers.stream().allMatch(SharedInformer::canSync);
   }
 
-  /// Starts the controller, and lets it write.
-  void start(Term term) throws SpiException {
+  /// Lets the controller write, creates its objects, and starts it.
+  void start(Term term) throws SpiException, InterruptedException {
     fence = term;
+    created.install();
+    requireWatches();
 
     if (!isSubscribed) {
       controller.setQueue(queue);
@@ -95,19 +109,38 @@ final class ControllerInstance {
     }
   }
 
-  private void subscribe() {
+  private void requireWatches() throws SpiException {
+    checksInformers = true;
+    for (SharedInformer informer : usedInformers) {
+      created.requireWatch(informer.resource());
+    }
+  }
+
+  private void subscribe() throws SpiException {
     isSubscribed = true;
-    List<ChangeTrigger> triggers = controller.changeTriggers();
+    List<Trigger> triggers = controller.triggers();
     disabledResource =
-        triggers.stream().findFirst().map(ChangeTrigger::resource).filter(enabled.isSkippedFor());
+        triggers.stream().findFirst().map(Trigger::resource).filter(enabled.isSkippedFor());
     if (disabledResource.isEmpty()) {
-      for (ChangeTrigger trigger : triggers) {
-        subscriptions.add(useInformer(trigger.resource()).subscribe(trigger.keys(), queue));
+      for (Trigger trigger : triggers) {
+        created.requireWatch(trigger.resource());
+        subscriptions.add(addInformer(trigger.resource()).subscribe(trigger.keys(), queue));
       }
     }
   }
 
   private SharedInformer useInformer(GroupVersionResource resource) {
+    if (checksInformers) {
+      try {
+        created.requireWatch(resource);
+      } catch (SpiException refusal) {
+        throw new IllegalStateException(refusal.getMessage(), refusal);
+      }
+    }
+    return addInformer(resource);
+  }
+
+  private SharedInformer addInformer(GroupVersionResource resource) {
     SharedInformer informer = informers.get(resource);
     usedInformers.add(informer);
     return informer;
@@ -136,6 +169,8 @@ final class ControllerInstance {
           .addKeyValue("controller", enabled.name())
           .log(
               "cannot close a controller; restart the server if it has left threads or files open");
+    } finally {
+      created.release();
     }
   }
 }

@@ -1,15 +1,8 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.controllermanager.fence.Term;
-import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +18,7 @@ import org.slf4j.event.Level;
 /// thread may call [#isIdle].
 final class ControllerRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerRunner.class);
-  private static final GroupVersionResource SERVICE_ACCOUNTS =
-      GroupVersionResource.core("serviceaccounts");
-  private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
+
   private static final Duration SYNC_LOG_INTERVAL = Duration.ofSeconds(30);
   private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
 
@@ -78,7 +69,7 @@ final class ControllerRunner {
         lastFailure = e.toString();
         LOG.atLevel(isRepeated ? Level.DEBUG : startFailureLevel(e))
             .addKeyValue("controller", enabled.name())
-            .addKeyValue("cause", e.toString())
+            .addKeyValue("cause", e instanceof SpiException ? e.getMessage() : e.toString())
             .log("cannot start a controller; retrying");
       } finally {
         subscriptions.subscribed(enabled.name());
@@ -111,14 +102,10 @@ final class ControllerRunner {
         prepared.isPresent()
             ? prepared.get()
             : new ControllerInstance(enabled, dependencies, informers, term);
-    Controller controller = instance.controller();
+
     Set<SharedInformer> usedInformers = instance.usedInformers();
     dependencies.metrics().register(enabled.name(), instance.queue()::state);
     try {
-      createServiceAccount();
-      if (controller instanceof BootstrapObjects objects) {
-        dependencies.bootstrap().create(objects, term);
-      }
       instance.start(term);
       if (instance.disabledResource().isPresent()) {
         LOG.atInfo()
@@ -132,10 +119,8 @@ final class ControllerRunner {
       }
       subscriptions.subscribed(enabled.name());
       awaitSync(usedInformers);
-      enabled
-          .onStarted()
-          .accept(controller, usedInformers.stream().map(SharedInformer::resource).toList());
-      workers = startWorkers(controller, instance.queue(), usedInformers);
+      enabled.onStarted().accept(usedInformers.stream().map(SharedInformer::resource).toList());
+      workers = startWorkers(instance);
       started = instance;
     } finally {
       if (started == null) {
@@ -175,37 +160,6 @@ final class ControllerRunner {
     instance.close();
   }
 
-  /// Creates the service account of the controller, so that its rights can be seen and bound like
-  /// those of any client.
-  private void createServiceAccount() throws SpiException {
-    String user = enabled.user().name();
-    if (!user.startsWith(SERVICE_ACCOUNT)) {
-      return;
-    }
-    String[] account = user.substring(SERVICE_ACCOUNT.length()).split(":", 2);
-    ObjectKey key = new ObjectKey(account[0], account[1]);
-    if (dependencies.self().get(SERVICE_ACCOUNTS, key).isPresent()) {
-      return;
-    }
-    try {
-      dependencies
-          .clients()
-          .asServer(term)
-          .create(
-              SERVICE_ACCOUNTS,
-              key.namespace(),
-              ObjectValue.builder()
-                  .put("kind", "ServiceAccount")
-                  .put("apiVersion", "v1")
-                  .put("metadata", ObjectValue.of("name", Value.of(key.name())))
-                  .build());
-    } catch (ControllerClient.ApiFailure e) {
-      if (e.kind() != ErrorKind.CONFLICT) {
-        throw e;
-      }
-    }
-  }
-
   /// An informer that is older than the term has synced, but may still lack the previous leader's
   /// last writes. The election has waited until the watch cache has them.
   private void awaitSync(Set<SharedInformer> usedInformers) throws InterruptedException {
@@ -221,22 +175,18 @@ final class ControllerRunner {
     }
   }
 
-  private ControllerWorkers startWorkers(
-      Controller controller, WorkQueue queue, Set<SharedInformer> usedInformers) {
+  private ControllerWorkers startWorkers(ControllerInstance instance) {
     WriteExpectations expectations =
-        new WriteExpectations(resource -> informers.find(resource).filter(usedInformers::contains));
+        new WriteExpectations(
+            resource -> informers.find(resource).filter(instance.usedInformers()::contains));
     RecordingClient client =
         new RecordingClient(
-            dependencies.clients().asUser(enabled.user(), enabled.fieldManager(), term),
-            expectations,
-            informers,
-            events,
-            enabled.eventComponent());
+            instance.client(), expectations, informers, events, enabled.eventComponent());
     ControllerWorkers created =
         new ControllerWorkers(
             enabled,
-            controller,
-            queue,
+            instance.controller(),
+            instance.queue(),
             expectations,
             client,
             term,

@@ -7,10 +7,12 @@ import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// Writes the Events of controllers in the background. Thread-safe.
-final class EventRecorder {
+/// Writes the Events of controllers and other extensions in the background. Thread-safe.
+public final class EventRecorder {
   /// Several writers work in parallel, so that the store can write several Events to disk together.
   private static final int WRITERS = 8;
 
@@ -22,18 +24,22 @@ final class EventRecorder {
   /// Something that happened to an object.
   ///
   /// @param fieldPath the part of the object; empty for all of it
-  record Occurrence(
+  public record Occurrence(
       ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {}
 
   /// @param server identifies this server in Events
-  EventRecorder(ServerTime time, String server) {
-    this.writers = Stream.generate(() -> new EventWriter(time, server)).limit(WRITERS).toList();
+  public EventRecorder(ServerTime time, String server) {
+    Set<String> refusedComponents = ConcurrentHashMap.newKeySet();
+    this.writers =
+        Stream.generate(() -> new EventWriter(time, server, refusedComponents))
+            .limit(WRITERS)
+            .toList();
   }
 
   /// Queues an Event; drops it if the queue is full.
   ///
   /// @param component the name of the controller
-  void record(ControllerClient client, String component, Occurrence occurrence) {
+  public void record(ControllerClient client, String component, Occurrence occurrence) {
     Occurrence queued =
         new Occurrence(
             identity(occurrence.regarding()),
@@ -45,7 +51,7 @@ final class EventRecorder {
   }
 
   /// Queues an Event of the `events.k8s.io` API; drops it if the queue is full.
-  void record(ControllerClient client, ActionEvent event) {
+  public void record(ControllerClient client, ActionEvent event) {
     ActionEvent queued =
         new ActionEvent(
             identity(event.regarding()),
@@ -84,7 +90,7 @@ final class EventRecorder {
   }
 
   /// Drops the Events that are not written yet, and waits for the writes in progress.
-  void stop(Duration timeout) throws InterruptedException {
+  public void stop(Duration timeout) throws InterruptedException {
     writers.forEach(EventWriter::close);
     for (EventWriter writer : writers) {
       writer.awaitEnd(timeout);

@@ -27,9 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Writes queued Events one after the other, with the rules of client-go's `EventCorrelator`: a
 /// repetition raises the count of the first Event, and an object with too many Events gets no more
@@ -80,6 +82,7 @@ final class EventWriter {
 
   private final EventNames names = new EventNames();
   private final EventSeriesWriter series;
+  private final Set<String> refusedComponents;
 
   private volatile boolean isClosed;
 
@@ -153,7 +156,9 @@ final class EventWriter {
   private record Budget(double remaining, Instant last) {}
 
   /// @param server identifies this server in Events
-  EventWriter(ServerTime time, String server) {
+  /// @param refusedComponents those whose missing permission has been logged; shared by all writers
+  EventWriter(ServerTime time, String server, Set<String> refusedComponents) {
+    this.refusedComponents = refusedComponents;
     this.series = new EventSeriesWriter(server, names);
     this.clock = time.clock();
     this.thread =
@@ -230,7 +235,7 @@ final class EventWriter {
           write(occurrences);
         }
       } catch (SpiException | RuntimeException e) {
-        LOG.atDebug()
+        LOG.atLevel(isFirstRefusal(next.component(), e) ? Level.WARN : Level.DEBUG)
             .addKeyValue("component", next.component())
             .addKeyValue("reason", next.reason())
             .addKeyValue("cause", e.toString())
@@ -239,6 +244,15 @@ final class EventWriter {
                     + " permissions for Events, and admission webhooks that match them");
       }
     }
+  }
+
+  /// A missing permission loses every Event of a component, unlike a namespace that is being
+  /// deleted.
+  private boolean isFirstRefusal(String component, Exception failure) {
+    return failure instanceof ControllerClient.ApiFailure refusal
+        && refusal.status().code() == 403
+        && refusal.status().details().stream().allMatch(details -> details.causes().isEmpty())
+        && refusedComponents.add(component);
   }
 
   /// Begins no further write, and interrupts the one in progress.

@@ -185,11 +185,6 @@ final class RecordingClient implements ControllerClient {
   }
 
   @Override
-  public void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {
-    recordEvent(regarding, "", type, reason, message);
-  }
-
-  @Override
   public void recordEvent(
       ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
     events.record(
@@ -218,5 +213,11 @@ final class RecordingClient implements ControllerClient {
   @Override
   public Following follow(GroupVersionResource resource, Observer observer) throws SpiException {
     return requests.follow(resource, observer);
+  }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    return requests.followBeforeResponse(resource, observer);
   }
 }

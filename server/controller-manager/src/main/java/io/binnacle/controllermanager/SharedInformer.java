@@ -2,8 +2,8 @@ package io.binnacle.controllermanager;
 
 import io.binnacle.kernel.registry.ObjectHandle;
 import io.binnacle.kernel.registry.ObjectHandleObserver;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -291,7 +291,7 @@ final class SharedInformer implements Informer, ObjectHandleObserver {
   /// ahead of that for each later change.
   ///
   /// @return ends the subscription
-  Runnable subscribe(ChangeTrigger.Keys trigger, WorkQueue queue) {
+  Runnable subscribe(Trigger.Keys trigger, WorkQueue queue) {
     TriggerSubscription subscription = new TriggerSubscription(trigger, queue);
     addNewcomer(subscription);
     admitIfSynced(subscription);

@@ -1,7 +1,7 @@
 package io.binnacle.controllermanager;
 
 import io.binnacle.kernel.plugin.PluginFailureLog;
-import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class TriggerSubscription extends InformerListener {
   /// Administrators know the messages about informers under this name.
   private static final Logger LOG = LoggerFactory.getLogger(SharedInformer.class);
 
-  private final ChangeTrigger.Keys trigger;
+  private final Trigger.Keys trigger;
   private final WorkQueue queue;
 
   /// The keys of the current batch. Replaced for each batch, so that a large one is not kept.
@@ -26,7 +26,7 @@ final class TriggerSubscription extends InformerListener {
 
   private volatile boolean isClosed;
 
-  TriggerSubscription(ChangeTrigger.Keys trigger, WorkQueue queue) {
+  TriggerSubscription(Trigger.Keys trigger, WorkQueue queue) {
     this.trigger = trigger;
     this.queue = queue;
   }

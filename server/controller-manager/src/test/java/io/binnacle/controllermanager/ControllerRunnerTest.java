@@ -4,7 +4,6 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.controllermanager.fence.Term;
-import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.time.BackgroundTasks;
 import io.binnacle.kernel.time.ServerTime;
@@ -21,7 +20,6 @@ import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -38,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +64,7 @@ class ControllerRunnerTest {
       ControllerRunner runner, StandbyControllers standby, SharedInformerFactory informers) {}
 
   private ControllerRunner runnerOf(Controller controller) {
-    return serverOf((_, _) -> controller).runner();
+    return serverOf(() -> controller).runner();
   }
 
   private record EndlessFollowing(boolean synced) implements ObjectReader.Following {
@@ -73,23 +72,20 @@ class ControllerRunnerTest {
     public void close() {}
   }
 
-  private Server serverOf(EnabledController.Creator creator) {
+  private Server serverOf(Supplier<Controller> creator) {
     EnabledController enabled =
         new EnabledController(
             "test",
             "lease",
-            UserInfo.of("test"),
-            "test",
             "test",
             /* mayStandBy= */ true,
             _ -> false,
             isPaused::get,
-            creator,
-            (_, _) -> {});
+            (_, _) -> new Unrestricted(creator.get(), client),
+            _ -> {});
     ControllerDependencies dependencies =
         new ControllerDependencies(
             client,
-            new SameClient(client),
             (_, observer) -> {
               observer.synced();
               followed.add(observer);
@@ -100,7 +96,6 @@ class ControllerRunnerTest {
               flushes.add(flushed);
               return flushed;
             },
-            (_, _) -> {},
             queueMetrics,
             memory,
             ServerTime.system());
@@ -114,16 +109,16 @@ class ControllerRunnerTest {
         informers);
   }
 
-  private record SameClient(ControllerClient client) implements ControllerDependencies.Clients {
+  private record Unrestricted(Controller controller, ControllerClient client)
+      implements EnabledController.Created {
     @Override
-    public ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence) {
-      return client;
-    }
+    public void install() {}
 
     @Override
-    public ControllerClient asServer(WriteFence fence) {
-      return client;
-    }
+    public void requireWatch(GroupVersionResource resource) {}
+
+    @Override
+    public void release() {}
   }
 
   private ControllerRunner started(Controller controller) throws InterruptedException {
@@ -161,6 +156,11 @@ class ControllerRunnerTest {
       }
       return new Result.Done();
     }
+
+    @Override
+    public List<Trigger> triggers() {
+      return List.of();
+    }
   }
 
   @Test
@@ -191,6 +191,11 @@ class ControllerRunnerTest {
         RequestMemory.current().reserve(8 << 20);
         reserved.complete(memory.reserved());
         return new Result.Done();
+      }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
       }
     }
 
@@ -242,6 +247,11 @@ class ControllerRunnerTest {
       public void close() {
         closed.countDown();
       }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
+      }
     }
     ControllerRunner runner = started(new Deposed());
     eventually(term::hasEnded);
@@ -272,6 +282,11 @@ class ControllerRunnerTest {
         released.await();
         return new Result.Done();
       }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
+      }
     }
     ControllerRunner runner = started(new Busy());
     eventually(() -> workers.size() == 5);
@@ -297,6 +312,11 @@ class ControllerRunnerTest {
         attempts.countDown();
         throw new InterruptedException();
       }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
+      }
     }
     ControllerRunner runner = started(new Interrupting());
 
@@ -317,6 +337,11 @@ class ControllerRunnerTest {
       public Result reconcile(ObjectKey key, ControllerClient client) {
         Thread.currentThread().setUncaughtExceptionHandler((_, _) -> reported.countDown());
         throw new InternalError();
+      }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
       }
     }
     ControllerRunner runner = started(new Failing());
@@ -344,6 +369,11 @@ class ControllerRunnerTest {
       @Override
       public void close() {
         isClosed.set(true);
+      }
+
+      @Override
+      public List<Trigger> triggers() {
+        return List.of();
       }
     }
     ControllerRunner runner = runnerOf(new Late());
@@ -380,6 +410,11 @@ class ControllerRunnerTest {
     @Override
     public Result reconcile(ObjectKey key, ControllerClient client) {
       return new Result.Done();
+    }
+
+    @Override
+    public List<Trigger> triggers() {
+      return List.of();
     }
   }
 
@@ -444,7 +479,7 @@ class ControllerRunnerTest {
   void aStandbyControllerTakesOverWithTheNewestChangeOnceItsInformersHaveCaughtUp()
       throws Exception {
     BlockingQueue<String> calls = new LinkedBlockingQueue<>();
-    Server server = serverOf((_, _) -> new PodController(calls));
+    Server server = serverOf(() -> new PodController(calls));
     server.standby().update(() -> true);
     ObjectReader.Observer pods = followed.take();
     report(pods, "old");
@@ -469,7 +504,7 @@ class ControllerRunnerTest {
   @Test
   void aStandbyControllerIsReplacedWhenItHasTooManyKeysOfDeletedObjects() throws Exception {
     BlockingQueue<String> calls = new LinkedBlockingQueue<>();
-    StandbyControllers standby = serverOf((_, _) -> new PodController(calls)).standby();
+    StandbyControllers standby = serverOf(() -> new PodController(calls)).standby();
     standby.update(() -> false);
     assertThat(calls).as("on the leader").isEmpty();
     standby.update(() -> true);
@@ -489,7 +524,7 @@ class ControllerRunnerTest {
   @Test
   void aStandbyControllerWhoseQueueHasOverflowedIsNeverUsed() throws Exception {
     BlockingQueue<String> calls = new LinkedBlockingQueue<>();
-    StandbyControllers standby = serverOf((_, _) -> new PodController(calls)).standby();
+    StandbyControllers standby = serverOf(() -> new PodController(calls)).standby();
     standby.update(() -> true);
 
     overflow(followed.take());

@@ -13,13 +13,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EventWriterTest {
   private final WrittenObjects client = new WrittenObjects();
-  private final EventWriter writer = new EventWriter(ServerTime.system(), "here");
+  private final EventWriter writer =
+      new EventWriter(ServerTime.system(), "here", ConcurrentHashMap.newKeySet());
 
   @AfterEach
   void stop() {

@@ -10,7 +10,6 @@ import io.binnacle.kernel.admission.RequestScope;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.admission.AdmissionContext;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.MutatingAdmission;
 import io.binnacle.spi.admission.Mutation;
@@ -128,12 +127,11 @@ class ApplySchemaTest {
           }
 
           @Override
-          public Mutation mutate(AdmissionRequest request, AdmissionContext context)
-              throws SpiException {
+          public Mutation mutate(AdmissionRequest request) throws SpiException {
             byte[] patch =
                 "[{\"op\":\"add\",\"path\":\"/spec/name\",\"value\":\"x\"}]".getBytes(UTF_8);
             return new Mutation.Changed(
-                context.patch(request, patch).object().orElseThrow(), List.of());
+                request.context().patch(request, patch).object().orElseThrow(), List.of());
           }
         };
     AdmissionRequest request =

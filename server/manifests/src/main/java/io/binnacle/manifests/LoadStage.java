@@ -3,7 +3,7 @@ package io.binnacle.manifests;
 import io.binnacle.kernel.operation.Metadata;
 
 /// The order in which objects are loaded. Only an owner may be loaded before its stage.
-enum LoadStage {
+public enum LoadStage {
   EXPORTED_CRDS,
   CRDS,
   EXPORTED_NAMESPACES,
@@ -26,7 +26,7 @@ enum LoadStage {
   /// These could reject or intercept the other objects.
   INTERCEPTORS;
 
-  static LoadStage of(ManifestObject object) {
+  public static LoadStage of(ManifestObject object) {
     if (object.isCrd()) {
       return object.isExported() ? EXPORTED_CRDS : CRDS;
     }

@@ -2,7 +2,6 @@ package io.binnacle.manifests;
 
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.exchange.Restoration;
@@ -16,9 +15,7 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -37,34 +34,22 @@ public final class ManifestClient {
   private final List<String> warnings = new ArrayList<>();
 
   public ManifestClient(ObjectReader objects, Function<RawRequest, Response> pipeline) {
+    this(objects, pipeline, FIELD_MANAGER);
+  }
+
+  public ManifestClient(
+      ObjectReader objects, Function<RawRequest, Response> pipeline, String fieldManager) {
     Function<RawRequest, Response> noting = pipeline.andThen(this::noteWarnings);
-    plain = new LoopbackClient(objects, FIELD_MANAGER, pipeline);
+    plain = new LoopbackClient(objects, fieldManager, pipeline);
     strict =
         new LoopbackClient(
             objects,
-            FIELD_MANAGER,
-            request -> noting.apply(withParameter(request, "fieldValidation", "Strict")));
-    dryRun =
-        new LoopbackClient(
-            objects,
-            FIELD_MANAGER,
-            request -> noting.apply(withParameter(request, "dryRun", "All")));
+            fieldManager,
+            request -> noting.apply(request.withParameter("fieldValidation", "Strict")));
+    dryRun = new LoopbackClient(objects, fieldManager, noting).forDryRun();
     restoring =
         new LoopbackClient(
-            objects, FIELD_MANAGER, request -> Restoration.during(() -> noting.apply(request)));
-  }
-
-  private static RawRequest withParameter(RawRequest request, String name, String value) {
-    Map<String, List<String>> parameters = new HashMap<>(request.query().byName());
-    parameters.put(name, List.of(value));
-    return new RawRequest(
-        request.method(),
-        request.path(),
-        new Query(parameters),
-        request.headers(),
-        request.body(),
-        request.remoteAddress(),
-        request.clientCertificates());
+            objects, fieldManager, request -> Restoration.during(() -> noting.apply(request)));
   }
 
   private Response noteWarnings(Response response) {

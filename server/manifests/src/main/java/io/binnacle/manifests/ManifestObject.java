@@ -92,11 +92,11 @@ public final class ManifestObject {
   }
 
   /// @param field the path of the field at fault; empty for the whole object
-  ManifestException error(String field, String problem) {
+  public ManifestException error(String field, String problem) {
     return error(ErrorKind.CALLER, field, problem);
   }
 
-  ManifestException error(ErrorKind kind, String field, String problem) {
+  public ManifestException error(ErrorKind kind, String field, String problem) {
     return new ManifestException(kind, problem(Severity.ERROR, field, problem));
   }
 

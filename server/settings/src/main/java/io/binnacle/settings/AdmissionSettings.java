@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Selects and configures the admission plugins.
 public final class AdmissionSettings {
@@ -48,7 +49,7 @@ public final class AdmissionSettings {
 
   public final Setting<List<String>> enable =
       flag(Topic.ADMISSION, "enable-admission-plugins", NAMES)
-          .help("Admission plugins to enable in addition to the defaults.");
+          .help("Admission plugins to enable in addition to the defaults. -NAME disables one.");
   public final Setting<List<String>> disable =
       flag(Topic.ADMISSION, "disable-admission-plugins", NAMES)
           .help("Default admission plugins to disable.");
@@ -78,13 +79,20 @@ public final class AdmissionSettings {
     if (Setting.AUTHORIZATION.usesNodeAuthorizer(configuration)) {
       names.add(AuthorizerSettings.NODE_RESTRICTION);
     }
-    for (String enabled : configuration.pluginNames(enable)) {
+    for (String enabled : new NameList(configuration.pluginNames(enable)).added()) {
       if (!names.contains(enabled)) {
         names.add(enabled);
       }
     }
-    names.removeAll(configuration.pluginNames(disable));
+    names.removeAll(disabledNames(configuration));
     return names;
+  }
+
+  public List<String> disabledNames(Configuration configuration) {
+    return Stream.concat(
+            configuration.pluginNames(disable).stream(),
+            new NameList(configuration.pluginNames(enable)).removed().stream())
+        .toList();
   }
 
   /// Returns the choice with the flags that override keys in its section.

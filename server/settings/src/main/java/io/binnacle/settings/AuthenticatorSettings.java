@@ -20,12 +20,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Selects the authenticators. Most flags of kube-apiserver for authentication enable one
 /// authenticator, and set a key in its section.
 public final class AuthenticatorSettings {
   private static final String ANONYMOUS = "anonymous";
+  private static final String CLIENT_CERTIFICATE = "client-certificate";
   private static final String OIDC = "oidc";
 
   /// The order in which authenticators are called, unless the configuration names another: that of
@@ -33,7 +33,7 @@ public final class AuthenticatorSettings {
   private static final List<String> ORDER =
       List.of(
           "request-header",
-          "client-certificate",
+          CLIENT_CERTIFICATE,
           "password-file",
           "token-file",
           "service-account",
@@ -42,8 +42,8 @@ public final class AuthenticatorSettings {
           "token-webhook",
           ANONYMOUS);
 
-  private static final Set<String> ENABLED_BY_DEFAULT =
-      Set.of("client-certificate", "service-account");
+  private static final List<String> ENABLED_BY_DEFAULT =
+      List.of(CLIENT_CERTIFICATE, "service-account");
 
   /// A flag that stands for a key in the section of an authenticator.
   ///
@@ -61,8 +61,8 @@ public final class AuthenticatorSettings {
   public final Setting<List<String>> authenticators =
       flag(Topic.AUTHENTICATION, "authenticators", NAMES)
           .help(
-              "Authenticators to try, in order. Defaults to client-certificate and"
-                  + " service-account. Other authentication flags add their own authenticators.");
+              "Authenticators to try, in order: * (client-certificate and service-account), NAME or"
+                  + " -NAME. Defaults to *. Other authentication flags add their own authenticators.");
   public final Setting<Path> tokenAuthFile =
       flag(Topic.AUTHENTICATION, "token-auth-file", FILE)
           .help("File of static tokens. Each line is token,user,uid,\"group1,group2\".");
@@ -181,7 +181,9 @@ public final class AuthenticatorSettings {
   /// @throws ConfigurationException naming a flag that contradicts another or lacks one
   public List<ExtensionChoice> read(Configuration configuration) throws ConfigurationException {
     checkOidc(configuration);
-    List<String> named = configuration.list(authenticators);
+    NameList list = new NameList(configuration.list(authenticators));
+    list.requireKnownRemovals(configuration, authenticators, ORDER);
+    List<String> named = list.select(ENABLED_BY_DEFAULT);
     if (named.contains(ANONYMOUS) && !configuration.isTrue(anonymousAuth)) {
       throw configuration.error(
           anonymousAuth,
@@ -191,12 +193,23 @@ public final class AuthenticatorSettings {
     }
     List<String> names = new ArrayList<>(named);
     for (String name : ORDER) {
-      if (!names.contains(name)
-          && (isEnabledByFlag(configuration, name)
-              || (named.isEmpty() && ENABLED_BY_DEFAULT.contains(name)))) {
+      boolean isEnabledByFlag = isEnabledByFlag(configuration, name);
+      if (list.removed().contains(name)) {
+        if (isEnabledByFlag && !name.equals(ANONYMOUS)) {
+          throw configuration.error(
+              authenticators,
+              "removes " + name + ", which another flag enables; remove one of them");
+        }
+      } else if (!names.contains(name)
+          && (isEnabledByFlag || (list.items().isEmpty() && ENABLED_BY_DEFAULT.contains(name)))) {
         boolean anonymousIsLast = !names.isEmpty() && names.getLast().equals(ANONYMOUS);
         names.add(anonymousIsLast ? names.size() - 1 : names.size(), name);
       }
+    }
+    if (!names.contains(CLIENT_CERTIFICATE) && !list.removed().contains(CLIENT_CERTIFICATE)) {
+      throw configuration.error(
+          authenticators,
+          "lacks client-certificate, so admin.kubeconfig and Binnacle's commands would stop working; add \"*\" to keep the defaults, or -client-certificate if you intend that");
     }
     List<ExtensionChoice> choices = new ArrayList<>();
     for (String name : names) {
@@ -211,7 +224,7 @@ public final class AuthenticatorSettings {
       case ANONYMOUS ->
           !overrulesAnonymous(configuration)
               && (configuration.isTrue(anonymousAuth) || configuration.isSet(configFile));
-      case "client-certificate" -> configuration.isSet(clientCaFile);
+      case CLIENT_CERTIFICATE -> configuration.isSet(clientCaFile);
       case "service-account" ->
           configuration.isSet(Setting.SERVICE_ACCOUNTS.signingKeyFile)
               || configuration.isSet(Setting.SERVICE_ACCOUNTS.keyFile);

@@ -28,13 +28,14 @@ public final class AuthorizerSettings {
   private static final String ABAC = "abac";
   private static final String ALWAYS_ALLOW = "always-allow";
   private static final String NODE = "node";
+  private static final List<String> DEFAULTS = List.of(NODE, "rbac");
   static final String NODE_RESTRICTION = "node-restriction";
 
   public final Setting<List<String>> mode =
       common(Topic.AUTHORIZATION, "authorization-mode", list("MODES").orElse("Node,RBAC"))
           .help(
               "Authorizers, which run in order. Choose from Node, RBAC, ABAC, Webhook, AlwaysAllow,"
-                  + " AlwaysDeny and those of plugins.");
+                  + " AlwaysDeny and those of plugins. * stands for the defaults, and -NAME removes one.");
   public final Setting<Path> configFile =
       flag(Topic.AUTHORIZATION, "authorization-config", FILE)
           .help("AuthorizationConfiguration file, as an alternative to --authorization-mode.");
@@ -80,10 +81,14 @@ public final class AuthorizerSettings {
       }
       return choices;
     }
-    for (String name : configuration.pluginNames(mode)) {
+    for (String name : modes(configuration)) {
       choices.add(choice(configuration, name, mode));
     }
     return choices;
+  }
+
+  private List<String> modes(Configuration configuration) {
+    return new NameList(configuration.pluginNames(mode)).select(DEFAULTS);
   }
 
   private ExtensionChoice choice(Configuration configuration, String name, Setting<?> chosenBy) {
@@ -115,7 +120,12 @@ public final class AuthorizerSettings {
   }
 
   private void checkModes(Configuration configuration) throws ConfigurationException {
-    List<String> modes = configuration.pluginNames(mode);
+    List<String> modes = modes(configuration);
+    NameList list = new NameList(configuration.pluginNames(mode));
+    list.requireKnownRemovals(configuration, mode, DEFAULTS);
+    if (modes.isEmpty() && !list.removed().isEmpty()) {
+      throw configuration.error(mode, "leaves no authorizer; add * to keep the other defaults");
+    }
     Set<String> seen = new HashSet<>();
     for (String name : modes) {
       if (!seen.add(name)) {
@@ -139,7 +149,7 @@ public final class AuthorizerSettings {
   /// Whether the authorizer for nodes is on, which needs the admission plugin NodeRestriction.
   public boolean usesNodeAuthorizer(Configuration configuration) {
     if (configuration.path(configFile).isEmpty()) {
-      return configuration.pluginNames(mode).contains(NODE);
+      return modes(configuration).contains(NODE);
     }
     Optional<ObjectValue> file = YamlSettingFile.contentOf(configuration, configFile);
     try {
@@ -154,6 +164,6 @@ public final class AuthorizerSettings {
 
   /// Whether `AlwaysAllow` is among the modes.
   boolean allowsAlways(Configuration configuration) {
-    return configuration.pluginNames(mode).contains(ALWAYS_ALLOW);
+    return modes(configuration).contains(ALWAYS_ALLOW);
   }
 }

@@ -195,9 +195,11 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       flag(Topic.GENERAL, "watch-plugins", OFF)
           .help(
               "Restart the server when a jar in the plugin directory changes. It keeps its port and its data; with --ephemeral, it starts empty. Only for the dev command.");
+  public static final Setting<List<String>> ENABLE_APIS =
+      flag(Topic.GENERAL, "enable-apis", NAMES.orElse("*"))
+          .help("API extensions of plugins to serve: * (all), NAME or -NAME.");
   public static final Setting<List<String>> DISABLE_APIS =
-      flag(Topic.GENERAL, "disable-apis", NAMES)
-          .help("API extensions of plugins not to serve. All others are served.");
+      flag(Topic.GENERAL, "disable-apis", NAMES).help("API extensions of plugins not to serve.");
   public static final AuthenticatorSettings AUTHENTICATION = new AuthenticatorSettings();
   public static final AuthorizerSettings AUTHORIZATION = new AuthorizerSettings();
   public static final AuditSettings AUDIT = new AuditSettings();

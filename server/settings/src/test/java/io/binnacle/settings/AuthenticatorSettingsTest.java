@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.settings.server.EnabledExtensions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,22 +41,54 @@ class AuthenticatorSettingsTest {
           --anonymous-auth=false                                | client-certificate service-account
           --authorization-mode=RBAC,AlwaysAllow                 | client-certificate service-account
           --authorization-mode=AlwaysAllow --anonymous-auth=true | client-certificate service-account
-          --authorization-mode=AlwaysAllow --authenticators=anonymous | anonymous
+          --authorization-mode=AlwaysAllow --authenticators=anonymous,-client-certificate | anonymous
           --token-auth-file=t --basic-auth-file=p               | client-certificate password-file token-file service-account anonymous
           --enable-bootstrap-token-auth=true                    | client-certificate service-account bootstrap-token anonymous
           --oidc-issuer-url=https://i --oidc-client-id=c        | client-certificate service-account oidc anonymous
           --authentication-config=f --anonymous-auth=false      | client-certificate service-account oidc anonymous
           --authentication-token-webhook-config-file=k          | client-certificate service-account token-webhook anonymous
-          --authenticators=service-account                      | service-account anonymous
+          --authenticators=*,-client-certificate                | service-account anonymous
           --authenticators=service-account --client-ca-file=c   | service-account client-certificate anonymous
-          --authenticators=token-file --service-account-key-file=k | token-file service-account anonymous
-          --authenticators=anonymous --basic-auth-file=p        | password-file anonymous
+          --authenticators=token-file,-client-certificate --service-account-key-file=k | token-file service-account anonymous
+          --authenticators=anonymous,-client-certificate --basic-auth-file=p        | password-file anonymous
+          --authenticators=*,api-keys                           | client-certificate service-account api-keys anonymous
+          --authenticators=api-keys,*,-anonymous                | api-keys client-certificate service-account
+          --authenticators=service-account,*                    | service-account client-certificate anonymous
           --authenticators=oidc,client-certificate --oidc-issuer-url=https://i --oidc-client-id=c | oidc client-certificate anonymous
           """)
   void flagsEnableAuthenticators(String flags, String names) throws Exception {
     assertThat(Setting.AUTHENTICATION.read(configuration(flags)))
         .extracting(ExtensionChoice::name)
         .containsExactly(names.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --authenticators=api-keys                          | admin.kubeconfig
+          --authenticators=-anonymous                        | admin.kubeconfig
+          --authenticators=*,-anonymus                       | did you mean "anonymous"
+          --authenticators=*,-token-file --token-auth-file=t | which another flag enables
+          """)
+  void aListThatDoesNotSayWhatItsAuthorMeansIsRejected(String flags, String message) {
+    assertThatThrownBy(() -> Setting.AUTHENTICATION.read(configuration(flags)))
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void authorizersAndAdmissionPluginsHaveTheSameSyntax() throws Exception {
+    Configuration configuration =
+        configuration(
+            "--authorization-mode=mine,*,-Node --enable-admission-plugins=*,mine,-PodSecurity");
+
+    assertThat(Setting.AUTHORIZATION.choices(configuration))
+        .extracting(ExtensionChoice::name)
+        .containsExactly("mine", "rbac");
+    assertThat(Setting.ADMISSION.enabledNames(configuration, /* createsServiceAccounts= */ false))
+        .contains("mine", "priority")
+        .doesNotContain("*", "pod-security", "node-restriction");
   }
 
   @ParameterizedTest
@@ -98,7 +131,10 @@ class AuthenticatorSettingsTest {
                 + " --authentication-token-webhook-version=v1"
                 + " --authentication-token-webhook-cache-ttl=10s");
     try (PluginRegistry plugins =
-        PluginRegistry.load(AuthenticatorSettingsTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            AuthenticatorSettingsTest.class.getClassLoader(),
+            Optional.empty(),
+            PluginSections.NONE)) {
       EnabledExtensions.of(configuration).check(plugins);
     }
     assertThat(Setting.AUTHENTICATION.read(configuration))

@@ -12,22 +12,15 @@ import java.util.function.Supplier;
 /// and annotations to the audit log. Belongs to one request and one plugin, and is valid until the
 /// plugin's method returns. Thread-safe.
 ///
-/// A plugin whose rule is written for `autoscaling/v2`, and applies to requests in other versions
-/// too:
-///
 /// ```java
-/// public Verdict validate(AdmissionRequest request, AdmissionContext context)
-///     throws SpiException {
-///   for (EquivalentResource equivalent : context.equivalentResources()) {
-///     if (equivalent.resource().version().equals("v2")) {
-///       return check(context.convert(request, equivalent));
-///     }
+/// public Verdict validate(AdmissionRequest request) throws SpiException {
+///   Optional<ObjectValue> namespace = request.context().namespace();
+///   if (namespace.flatMap(found -> found.text("metadata", "labels", "team")).isEmpty()) {
+///     request.context().warn("the namespace belongs to no team");
 ///   }
-///   return check(request);
+///   return Verdict.allowed();
 /// }
 /// ```
-///
-/// @since 1.1
 public interface AdmissionContext {
 
   /// Returns the Namespace of the request's object; empty for cluster-scoped objects and for
@@ -59,30 +52,19 @@ public interface AdmissionContext {
 
   /// Returns whether Kubernetes treats the latest [#patch] as a change, for which it reinvokes
   /// other webhooks. This can be true even if the object has the same JSON as before.
-  ///
-  /// @since 1.5
-  default boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched) {
-    return !patched.object().equals(request.object());
-  }
+  boolean countsAsChange(AdmissionRequest request, AdmissionRequest patched);
 
   /// Returns a changed object in the form in which the server passes it to the next plugin, such as
   /// a Secret with its `stringData` merged into `data`. A plugin can compare the result with the
   /// object of the second round to detect changes by other plugins.
   ///
   /// @param request the request as the plugin received it
-  /// @since 1.5
-  default ObjectValue normalize(AdmissionRequest request, ObjectValue changed) {
-    return changed;
-  }
+  ObjectValue normalize(AdmissionRequest request, ObjectValue changed);
 
   /// Returns the resource whose objects have a kind, such as `deployments` for `apps/v1,
   /// Kind=Deployment`; empty if this kind is not served in this version. The kinds of an aggregated
   /// API are found once the server has read its discovery document.
-  ///
-  /// @since 1.2
-  default Optional<ScopedResource> findResource(GroupVersionKind kind) {
-    return Optional.empty();
-  }
+  Optional<ScopedResource> findResource(GroupVersionKind kind);
 
   /// Adds a `Warning` header to the response. Unlike the warnings of a [Verdict] or [Mutation], it
   /// is sent even if the request is denied.
@@ -113,16 +95,9 @@ public interface AdmissionContext {
   /// Does some work as a part of the request, on a thread that the plugin has started: webhooks
   /// that it calls continue the request's trace, and its audit event tells of defects of their
   /// certificates, as on the request's own thread.
-  ///
-  /// @since 1.2
-  default <T> T withinRequest(Supplier<T> work) {
-    return work.get();
-  }
+  <T> T withinRequest(Supplier<T> work);
 
-  /// Reports the call of a webhook for the metrics `apiserver_admission_webhook_*`.
-  void recordWebhookCall(WebhookCall call);
-
-  /// As [#recordWebhookCall(WebhookCall)], with details for those who may read `/binnacle/doctor`.
+  /// Reports the call of a webhook, for the metrics `apiserver_admission_webhook_*` and `doctor`.
   /// The server reports a webhook as failing until a call with the same configuration succeeds.
   /// Never throws, and may be called from any thread.
   ///
@@ -133,8 +108,5 @@ public interface AdmissionContext {
   /// @param configuration the name of the webhook's configuration; a webhook's name is unique only
   ///   within it
   /// @param cause why the call has failed, which the server may shorten; empty if it has not
-  /// @since 1.4
-  default void recordWebhookCall(WebhookCall call, String configuration, String cause) {
-    recordWebhookCall(call);
-  }
+  void recordWebhookCall(WebhookCall call, String configuration, String cause);
 }

@@ -21,6 +21,10 @@ public sealed interface AdmissionPlugin permits MutatingAdmission, ValidatingAdm
   /// Returns whether the plugin must be called for requests with this operation, resource and
   /// subresource. Must be pure and quick; the server may cache the result.
   ///
+  /// A plugin that accepts only some versions of a resource is also called for requests in the
+  /// other versions. The server converts those to a version that the plugin accepts, and converts a
+  /// changed object back.
+  ///
   /// @param subresource e.g. `status`; empty for the resource itself
   boolean handles(Operation operation, GroupVersionResource resource, String subresource);
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param oldObject the object as stored; absent on creation and for [Operation#CONNECT]
 /// @param options the request's options as an object, e.g. a `CreateOptions`
 /// @param dryRun whether nothing will be stored
+/// @param context has more about the request, such as its Namespace, until the plugin returns
 public record AdmissionRequest(
     Operation operation,
     GroupVersionKind kind,
@@ -30,7 +31,51 @@ public record AdmissionRequest(
     Optional<ObjectValue> object,
     Optional<ObjectValue> oldObject,
     ObjectValue options,
-    boolean dryRun) {
+    boolean dryRun,
+    AdmissionContext context) {
+
+  /// Creates a request outside a server, for example in a unit test. Its context cannot read the
+  /// Namespace or convert objects, and discards warnings.
+  public AdmissionRequest(
+      Operation operation,
+      GroupVersionKind kind,
+      GroupVersionResource resource,
+      String subresource,
+      ObjectKey key,
+      UserInfo user,
+      Optional<ObjectValue> object,
+      Optional<ObjectValue> oldObject,
+      ObjectValue options,
+      boolean dryRun) {
+    this(
+        operation,
+        kind,
+        resource,
+        subresource,
+        key,
+        user,
+        object,
+        oldObject,
+        options,
+        dryRun,
+        DetachedAdmissionContext.INSTANCE);
+  }
+
+  /// Returns this request with another context.
+  public AdmissionRequest withContext(AdmissionContext other) {
+    return new AdmissionRequest(
+        operation,
+        kind,
+        resource,
+        subresource,
+        key,
+        user,
+        object,
+        oldObject,
+        options,
+        dryRun,
+        other);
+  }
 
   /// Returns this request with another object.
   public AdmissionRequest withObject(ObjectValue changed) {
@@ -44,6 +89,7 @@ public record AdmissionRequest(
         Optional.of(changed),
         oldObject,
         options,
-        dryRun);
+        dryRun,
+        context);
   }
 }

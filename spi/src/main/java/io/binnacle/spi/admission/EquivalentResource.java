@@ -9,5 +9,4 @@ import io.binnacle.spi.model.GroupVersionResource;
 /// @param resource the resource
 /// @param kind the kind of the objects in requests to the resource; for a subresource the kind of
 ///   that
-/// @since 1.1
 public record EquivalentResource(GroupVersionResource resource, GroupVersionKind kind) {}

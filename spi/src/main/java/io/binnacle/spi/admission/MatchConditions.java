@@ -11,8 +11,6 @@ import io.binnacle.spi.SpiException;
 ///   callWebhook(request);
 /// }
 /// ```
-///
-/// @since 1.1
 public interface MatchConditions {
 
   /// Returns whether all conditions are true for a request.

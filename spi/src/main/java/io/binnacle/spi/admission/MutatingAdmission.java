@@ -7,7 +7,7 @@ import io.binnacle.spi.SpiException;
 ///
 /// ```java
 /// public Mutation mutate(AdmissionRequest request) {
-///   ObjectValue pod = request.object().orElseThrow(); // handles() excludes deletions
+///   ObjectValue pod = request.object().orElseThrow();
 ///   if (pod.text("metadata", "labels", "team").isPresent()) {
 ///     return new Mutation.Unchanged();
 ///   }
@@ -15,28 +15,17 @@ import io.binnacle.spi.SpiException;
 ///   return new Mutation.Changed(labelled, List.of("label team is missing; set to unknown"));
 /// }
 /// ```
-///
-/// A plugin implements one of the two methods `mutate`. The first is called for the operations
-/// CREATE and UPDATE only. The second is called for all operations that [#handles] accepts, and can
-/// get more information about the request from the server, for example its Namespace. Objects
-/// cannot be changed by a request that deletes them or connects to them.
 public non-sealed interface MutatingAdmission extends AdmissionPlugin {
 
-  /// Returns the changed object, or states that the object is unchanged or the request denied.
+  /// Returns the changed object, or states that the object is unchanged or the request denied. By
+  /// default, called only for CREATE and UPDATE.
   ///
   /// @throws SpiException when the plugin cannot decide; the request fails with 500
-  default Mutation mutate(AdmissionRequest request) throws SpiException {
-    throw new UnsupportedOperationException("the plugin implements the other method `mutate`");
-  }
+  Mutation mutate(AdmissionRequest request) throws SpiException;
 
-  /// Like [#mutate(AdmissionRequest)], with access to the server. This is the method that the
-  /// server calls.
-  ///
-  /// @since 1.1
-  default Mutation mutate(AdmissionRequest request, AdmissionContext context) throws SpiException {
-    return switch (request.operation()) {
-      case CREATE, UPDATE -> mutate(request);
-      case DELETE, CONNECT -> new Mutation.Unchanged();
-    };
+  /// Whether [#mutate] also gets the deletions and connections that [#handles] accepts. It cannot
+  /// change their objects, only deny them before the validating plugins run.
+  default boolean seesDeleteAndConnect() {
+    return false;
   }
 }

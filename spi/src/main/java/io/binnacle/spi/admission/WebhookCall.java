@@ -8,7 +8,6 @@ import java.time.Duration;
 /// @param duration how long it took
 /// @param result the effect of the call on the request
 /// @param code the HTTP status of the rejection; 200 if the webhook allowed the request
-/// @since 1.1
 public record WebhookCall(String webhook, Duration duration, Result result, int code) {
 
   /// The effect of a call on the request.

@@ -24,6 +24,13 @@ package io.binnacle.spi.api;
 ///
 /// An unchecked exception or an invalid result fails the request with status 500, and the server
 /// logs it with the plugin's name.
-///
-/// @since 1.6
-public interface ApiHandler {}
+public interface ApiHandler {
+
+  /// Whether the handler's `create` may be called for a dry run. It must then make the same checks
+  /// as for a real request, and change nothing: that holds if it writes only with
+  /// [ApiRequest#client]. Otherwise a dry run fails with status 400, since the server cannot
+  /// predict the response.
+  default boolean supportsDryRun() {
+    return false;
+  }
+}

@@ -1,13 +1,12 @@
 package io.binnacle.spi.api;
 
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
 import java.util.Optional;
 
 /// An authorized request that an [ApiHandler] responds to. Thread-safe.
-///
-/// @since 1.6
 public interface ApiRequest {
   /// Returns the user, after impersonation.
   UserInfo user();
@@ -28,4 +27,12 @@ public interface ApiRequest {
 
   /// Returns the time until the server responds with status 504, for the timeouts of remote calls.
   Duration timeLeft();
+
+  /// Returns whether the request is a dry run, which must not change anything. Only a handler that
+  /// [supports dry runs][ApiHandler#supportsDryRun] gets one.
+  boolean dryRun();
+
+  /// Returns a client that acts as [#user]: it can read and write only what the user can, and the
+  /// audit log names the user. In a dry run, each of its writes is a dry run too.
+  ControllerClient client();
 }

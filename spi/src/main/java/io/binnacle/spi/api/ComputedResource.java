@@ -34,8 +34,6 @@ import java.util.Optional;
 ///   }
 /// }
 /// ```
-///
-/// @since 1.6
 public interface ComputedResource extends ApiHandler {
 
   /// Returns the `spec` of a CustomResourceDefinition in YAML or JSON, without `served`, `storage`,
@@ -74,8 +72,7 @@ public interface ComputedResource extends ApiHandler {
 
   /// Supports the verb `create`, as Kubernetes' reviews do.
   interface Creator extends ComputedResource {
-    /// Returns the response to a submitted object. Not called for a dry run, to which the server
-    /// responds with the submitted object.
+    /// Returns the response to a submitted object. See [#supportsDryRun].
     ///
     /// @param object has its defaults, and has passed admission and the schema. It may have no name
     ObjectValue create(ApiRequest request, ObjectValue object)

@@ -26,8 +26,6 @@ import io.binnacle.spi.value.ObjectValue;
 ///   return object.at("spec", from).map(n -> object.withAt(n, "spec", to)).orElse(object);
 /// }
 /// ```
-///
-/// @since 1.6
 public interface CrdConversion extends ApiHandler {
   /// The `clientConfig.url` of a CRD whose objects a plugin converts.
   String URL = "https://binnacle-plugin.invalid";

@@ -9,8 +9,6 @@ import io.binnacle.spi.model.Status;
 /// ```java
 /// throw new StatusException(Status.failure(409, "Conflict", "the backup is not complete"));
 /// ```
-///
-/// @since 1.6
 public final class StatusException extends SpiException {
   private static final long serialVersionUID = 1L;
 

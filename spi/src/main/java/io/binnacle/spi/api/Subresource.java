@@ -33,8 +33,6 @@ import io.binnacle.spi.value.ObjectValue;
 ///   }
 /// }
 /// ```
-///
-/// @since 1.6
 public interface Subresource extends ApiHandler {
 
   /// Returns the custom resource. For several of its versions, return a handler for each.
@@ -60,8 +58,8 @@ public interface Subresource extends ApiHandler {
 
   /// Supports `POST`, which needs the verb `create`.
   interface Action extends Subresource {
-    /// Acts, and returns the response. Not called for a dry run, to which the server responds with
-    /// the submitted object. Calls for one parent can overlap, also on several servers.
+    /// Acts, and returns the response. Calls for one parent can overlap, also on several servers.
+    /// See [#supportsDryRun].
     ///
     /// @param parent the newest state of the object in the path
     /// @param object has its defaults, and has passed admission and the schema

@@ -33,22 +33,10 @@ public interface Authenticator {
   /// @throws SpiException when the credentials could not be checked; treated as a rejection
   AuthenticationResult authenticate(Credentials credentials) throws SpiException;
 
-  /// Checks the credentials, as the method without a context does, and can add warnings and audit
-  /// annotations to the request. The server calls this method.
-  ///
-  /// @throws SpiException when the credentials could not be checked; treated as a rejection
-  /// @since 1.2
-  default AuthenticationResult authenticate(Credentials credentials, AuthenticationContext context)
-      throws SpiException {
-    return authenticate(credentials);
-  }
-
   /// Returns the names of the request headers by which clients identify themselves to this
   /// authenticator, in lower case; a name that ends with `*` stands for all headers with this
   /// prefix. The server removes these headers after authentication, so that it never forwards them,
   /// for example to an aggregated API. It always removes `authorization` and `x-remote-*`.
-  ///
-  /// @since 1.2
   default Set<String> credentialHeaders() {
     return Set.of();
   }

@@ -9,7 +9,6 @@ package io.binnacle.spi.authentication;
 ///
 /// @param scheme the scheme as the client wrote it, such as `Basic`
 /// @param value what follows the scheme
-/// @since 1.2
 public record AuthorizationHeader(String scheme, String value) {
 
   /// Returns whether the header has a scheme, whose name may be in any case.

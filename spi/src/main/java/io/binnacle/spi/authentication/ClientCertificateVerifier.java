@@ -6,8 +6,6 @@ import java.util.List;
 
 /// Verifies client certificates against other authorities than the server's own, for authenticators
 /// that trust only some clients, such as a proxy. Thread-safe.
-///
-/// @since 1.2
 @FunctionalInterface
 public interface ClientCertificateVerifier {
 

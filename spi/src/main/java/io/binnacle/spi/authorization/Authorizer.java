@@ -8,8 +8,8 @@ import io.binnacle.spi.model.UserInfo;
 /// [io.binnacle.spi.BootstrapObjects] if it needs them.
 ///
 /// The first authorizer that allows or denies decides; when none has an opinion, the request is
-/// forbidden. An exception is treated as no opinion: errors never grant access. With an
-/// [EvaluationException], the client is told about the error.
+/// forbidden. If an authorizer throws, the request fails, unless it [fails open][#failsClosed].
+/// Members of `system:masters` are always allowed.
 ///
 /// An authorizer that lets the group `auditors` read and leaves the rest to others:
 ///
@@ -24,6 +24,13 @@ import io.binnacle.spi.model.UserInfo;
 public interface Authorizer {
 
   Decision authorize(AccessRequest request) throws SpiException;
+
+  /// Whether a request fails with a server error if [#authorize] throws. Otherwise the next
+  /// authorizer decides, which is safe only for an authorizer that never denies. An
+  /// [EvaluationException] makes this choice itself.
+  default boolean failsClosed() {
+    return true;
+  }
 
   /// Returns the rules that this authorizer knows for a user in a namespace, for
   /// `SelfSubjectRulesReview`.

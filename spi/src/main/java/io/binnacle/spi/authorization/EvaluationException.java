@@ -6,8 +6,6 @@ import io.binnacle.spi.SpiException;
 /// Thrown by an authorizer that cannot evaluate a request, for example because a webhook does not
 /// respond. Unless another authorizer allows the request, the request fails with status 500, so
 /// that clients try again; an access review shows the message as `evaluationError`.
-///
-/// @since 1.2
 public final class EvaluationException extends SpiException {
   private static final long serialVersionUID = 1;
 

@@ -14,7 +14,6 @@ import java.util.List;
 ///
 /// @param fields the requirements of the field selector, each with one value
 /// @param labels the requirements of the label selector
-/// @since 1.2
 public record SelectorRequirements(List<Requirement> fields, List<Requirement> labels) {
   private static final SelectorRequirements NONE = new SelectorRequirements(List.of(), List.of());
 

@@ -11,7 +11,6 @@ import java.util.Optional;
 /// @param action what the controller did or failed to do, e.g. `Binding`
 /// @param note what happened, for people; truncated to 1,024 bytes
 /// @param reportingController a qualified name, e.g. `example.com/backup`
-/// @since 1.3
 public record ActionEvent(
     ObjectValue regarding,
     Optional<ObjectValue> related,

@@ -9,7 +9,6 @@ import java.util.Set;
 /// @param kind the kind of its objects, e.g. `Deployment`
 /// @param namespaced whether its objects are in namespaces
 /// @param verbs what can be done with it, e.g. `list`, `watch`, `delete`
-/// @since 1.2
 public record ApiResource(
     GroupVersionResource address, String kind, boolean namespaced, Set<String> verbs) {
   public ApiResource {

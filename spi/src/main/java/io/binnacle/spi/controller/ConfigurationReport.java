@@ -6,7 +6,6 @@ import java.util.List;
 ///
 /// @param mistakes errors that fail `config check`, and that startup logs as warnings
 /// @param notes remarks about valid settings, such as those that have no effect
-/// @since 1.3
 public record ConfigurationReport(List<String> mistakes, List<String> notes) {
   /// The report that has nothing to say.
   public static final ConfigurationReport EMPTY = new ConfigurationReport(List.of(), List.of());

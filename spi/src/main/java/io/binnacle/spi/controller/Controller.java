@@ -37,40 +37,25 @@ import java.util.List;
 public interface Controller {
 
   /// Returns which changes cause which keys to be reconciled. Every object that exists at the start
-  /// counts as a change.
-  default List<Trigger> triggers() {
-    return List.of();
-  }
-
-  /// Returns which changes cause which keys to be reconciled, for controllers that must know what
-  /// an object was before. The server calls only this method, not [#triggers].
+  /// counts as a change. The controller needs the permissions `list` and `watch` for each resource
+  /// in all namespaces, unless its plugin has installed the resource's CRD.
   ///
   /// Put the trigger of the controller's main resource first: if that is a built-in resource that
   /// is disabled, the server does not run the controller. A controller that runs can use disabled
   /// resources.
-  ///
-  /// @since 1.2
-  default List<ChangeTrigger> changeTriggers() {
-    return triggers().stream().map(ChangeTrigger::of).toList();
-  }
+  List<Trigger> triggers();
 
   /// Called once, before anything else, with the queue of the controller: for controllers that also
   /// reconcile keys for other reasons than changes of objects.
-  ///
-  /// @since 1.2
   default void setQueue(ReconcileQueue queue) {}
 
   /// The number of keys that are reconciled at the same time.
-  ///
-  /// @since 1.2
   default int workers() {
     return 5;
   }
 
   /// The delay after a key's first failure, at least 5 ms. It doubles with each further failure, up
   /// to a minute.
-  ///
-  /// @since 1.5
   default Duration firstRetryDelay() {
     return Duration.ofMillis(5);
   }
@@ -79,8 +64,6 @@ public interface Controller {
   /// be however much other work there is. Urgent keys must be few, or the others never get their
   /// turn. Called whenever a key is queued, so it must be fast, must not block, and must always
   /// return the same for a key.
-  ///
-  /// @since 1.3
   default boolean isUrgent(ObjectKey key) {
     return false;
   }

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Reads and writes API objects through the server's ordinary pipeline: authorized, admitted and
-/// audited as the controller's user. Reads come from the cache. Thread-safe.
+/// audited as the client's user. [#get], [#list] and [#follow] read the cache: they are authorized,
+/// but not audited. Thread-safe.
 ///
 /// Names may come from users. A request fails with status 400, and is not sent, if a name,
 /// namespace, subresource, group, version or resource is `.` or `..` or contains `/` or `%`, or if
@@ -49,13 +50,9 @@ public interface ControllerClient extends ObjectReader {
 
   /// Server-side apply, forced, as another field manager than that of the controller's other
   /// writes.
-  ///
-  /// @since 1.5
-  default ObjectValue apply(
+  ObjectValue apply(
       GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager)
-      throws ApiFailure {
-    throw new UnsupportedOperationException("this client has only one field manager");
-  }
+      throws ApiFailure;
 
   /// Deletes an object.
   ///
@@ -65,22 +62,15 @@ public interface ControllerClient extends ObjectReader {
   /// Creates a subresource of an object, such as the `binding` or the `eviction` of a pod.
   ///
   /// @param key the object whose subresource it is
-  /// @since 1.2
-  default ObjectValue create(
+  ObjectValue create(
       GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object)
-      throws ApiFailure {
-    throw new UnsupportedOperationException("this client cannot create subresources");
-  }
+      throws ApiFailure;
 
   /// Changes an object.
   ///
   /// @param subresource e.g. `status`; empty for the object itself
-  /// @since 1.2
-  default ObjectValue patch(
-      GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
-      throws ApiFailure {
-    throw new UnsupportedOperationException("this client cannot patch objects");
-  }
+  ObjectValue patch(GroupVersionResource resource, ObjectKey key, String subresource, Patch patch)
+      throws ApiFailure;
 
   /// Makes a write for each item, and waits once for all of them. The server keeps many of the
   /// writes in flight together, so that the store saves them with one disk write. A single write is
@@ -104,7 +94,6 @@ public interface ControllerClient extends ObjectReader {
   ///   remaining items are skipped, and this method throws that exception.
   /// @return the result of each item, in the order of the items
   /// @throws InterruptedException if the controller is stopping; some items may have been written
-  /// @since 1.4
   default <T, R> List<WriteResult<R>> writeAll(List<T> items, Write<T, R> write)
       throws InterruptedException {
     return items.stream().map(write::attempt).toList();
@@ -115,11 +104,8 @@ public interface ControllerClient extends ObjectReader {
   ///
   /// @param subresource e.g. `scale`; empty for the object itself
   /// @return empty if there is no such object
-  /// @since 1.2
-  default Optional<ObjectValue> fetch(
-      GroupVersionResource resource, ObjectKey key, String subresource) throws ApiFailure {
-    throw new UnsupportedOperationException("this client only reads the cache");
-  }
+  Optional<ObjectValue> fetch(GroupVersionResource resource, ObjectKey key, String subresource)
+      throws ApiFailure;
 
   /// Reads the newest objects of a resource by a request to the API, for an aggregated API such as
   /// `metrics.k8s.io`.
@@ -127,50 +113,38 @@ public interface ControllerClient extends ObjectReader {
   /// @param resource may have the form `pods/*/METRIC`, for the custom metrics API
   /// @param namespace empty for all namespaces
   /// @param labelSelector as in the parameter `labelSelector`; empty for all objects
-  /// @since 1.2
-  default List<ObjectValue> fetchAll(
-      GroupVersionResource resource, String namespace, String labelSelector) throws ApiFailure {
-    throw new UnsupportedOperationException("this client only reads the cache");
-  }
+  List<ObjectValue> fetchAll(GroupVersionResource resource, String namespace, String labelSelector)
+      throws ApiFailure;
 
   /// Sends a GET request with query parameters, for example for discovery or for one page of a
   /// list. Unlike [#fetch], it fails for status 404, with the server's message.
   ///
   /// @param segments the segments of the path, e.g. `apis`, `apps` and `v1`
   /// @param parameters the query parameters; those with an empty value are omitted
-  /// @since 1.3
-  default ObjectValue fetchPath(List<String> segments, Map<String, String> parameters)
-      throws ApiFailure {
-    throw new UnsupportedOperationException("this client only reads the cache");
-  }
+  ObjectValue fetchPath(List<String> segments, Map<String, String> parameters) throws ApiFailure;
 
   /// Records an Event about an object, as `kubectl describe` shows it. Returns at once; an Event
-  /// that cannot be written is lost. Repetitions raise the count of the first Event.
+  /// that cannot be written is lost, and the server logs a missing permission. Repetitions raise
+  /// the count of the first Event.
   ///
   /// @param regarding the object, with `apiVersion`, `kind` and `metadata`
   /// @param reason a word in CamelCase, e.g. `FailedCreate`
   /// @param message what happened, for people
-  /// @since 1.2
-  default void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {}
+  default void recordEvent(ObjectValue regarding, EventType type, String reason, String message) {
+    recordEvent(regarding, "", type, reason, message);
+  }
 
   /// Does the same for a part of an object. Events about different parts are not repetitions.
   ///
   /// @param fieldPath the Event's `involvedObject.fieldPath`, e.g. `spec.containers{web}`; empty
   ///   for the whole object
-  /// @since 1.4
-  default void recordEvent(
-      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
-    recordEvent(regarding, type, reason, message);
-  }
+  void recordEvent(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message);
 
   /// Records an Event through the `events.k8s.io` API, for which the controller needs permission.
   /// Returns at once; an Event that cannot be written is lost. Repetitions within six minutes of
   /// each other form a `series`.
-  ///
-  /// @since 1.3
-  default void recordEvent(ActionEvent event) {
-    recordEvent(event.regarding(), event.type(), event.reason(), event.note());
-  }
+  void recordEvent(ActionEvent event);
 
   /// A request that the API server refused.
   final class ApiFailure extends SpiException {

@@ -13,26 +13,21 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   /// Checks the configuration and the files that it names, and changes nothing. Only the leader
   /// creates controllers, after startup; every server calls this method before it starts, and so
   /// does `config check`. Before an upgrade or a rollback, a running server calls it again, with
-  /// the features of another Kubernetes version. It is not called for a controller without any
-  /// configured keys.
+  /// the features of another Kubernetes version. It is not called for a controller whose own
+  /// section is missing or empty.
   ///
   /// @param context its informers are empty, and the API may not be available yet
   /// @throws SpiException if the server must not start with this configuration
-  /// @since 1.3
   default ConfigurationReport check(C config, PluginContext context) throws SpiException {
     return ConfigurationReport.EMPTY;
   }
 
   /// Other names by which `--controllers` can select it.
-  ///
-  /// @since 1.2
   default List<String> aliases() {
     return List.of();
   }
 
   /// Whether `*` in `--controllers` selects it.
-  ///
-  /// @since 1.2
   default boolean isOnByDefault() {
     return true;
   }
@@ -47,8 +42,6 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   ///   return features.serves(new GroupVersionResource("batch", "v1", "jobs"));
   /// }
   /// ```
-  ///
-  /// @since 1.4
   default boolean appliesTo(KubernetesFeatures features) {
     return true;
   }
@@ -56,16 +49,12 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   /// Whether servers that do not lead may keep an instance ready, which shortens a failover. Such
   /// an instance is created, and its informers and triggers run, but it cannot write. It is started
   /// only if its server takes over, and may be closed without that.
-  ///
-  /// @since 1.6
   default boolean mayStandBy() {
     return false;
   }
 
   /// The Lease in `kube-system` whose holder runs the controller. Controllers with the same Lease
   /// run on the same server.
-  ///
-  /// @since 1.2
   default String leaseName() {
     return "binnacle-controllers";
   }
@@ -73,8 +62,6 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
   /// The user as whom the controller acts: a service account in `kube-system` with the controller's
   /// name unless overridden. The server creates the service account; what it may do is up to the
   /// authorizers, for example to a ClusterRoleBinding.
-  ///
-  /// @since 1.2
   default UserInfo user() {
     return UserInfo.of(
         "system:serviceaccount:kube-system:" + name(),
@@ -83,17 +70,30 @@ public interface ControllerFactory<C extends Record> extends ExtensionFactory<C,
         UserInfo.ALL_AUTHENTICATED);
   }
 
+  /// Whether the controller reads the cache, and uses its [PluginContext], with the server's
+  /// permissions instead of those of [#user]. Kubernetes' controllers do: their roles do not cover
+  /// kube-controller-manager's shared informers. The client of [Controller#reconcile] always sends
+  /// its requests as the user.
+  default boolean usesServerPermissions() {
+    return false;
+  }
+
   /// The field manager that `managedFields` name for fields that the controller writes.
-  ///
-  /// @since 1.2
   default String fieldManager() {
     return name();
   }
 
   /// The component that Events of the controller name as their source.
-  ///
-  /// @since 1.2
   default String eventComponent() {
     return name();
+  }
+
+  /// Returns a factory that calls a function. The controller runs by default.
+  static <C extends Record> ControllerFactory<C> of(
+      String name, Class<C> configType, Creator<C, Controller> creator) {
+    record Factory<C extends Record>(
+        String name, Class<C> configType, Creator<C, Controller> creator)
+        implements ControllerFactory<C>, Delegating<C, Controller> {}
+    return new Factory<>(name, configType, creator);
   }
 }

@@ -1,8 +1,6 @@
 package io.binnacle.spi.controller;
 
 /// The type of an Event.
-///
-/// @since 1.2
 public enum EventType {
   NORMAL("Normal"),
   WARNING("Warning");

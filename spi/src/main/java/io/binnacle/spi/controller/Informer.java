@@ -25,8 +25,6 @@ import java.util.function.Function;
 /// Informer.Index podsByNode = pods.index(NODE);
 /// List<ObjectValue> onNode = podsByNode.get("node-1");
 /// ```
-///
-/// @since 1.2
 public interface Informer {
 
   /// Whether all objects that existed at the start have been received.

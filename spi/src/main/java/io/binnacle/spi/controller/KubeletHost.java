@@ -12,14 +12,10 @@ package io.binnacle.spi.controller;
 ///   return isListening && host.equals("127.0.0.1") && port == socket.getLocalPort();
 /// }
 /// ```
-///
-/// @since 1.3
 public interface KubeletHost {
   /// The request header in which `nodes/NAME/proxy` passes `NAME`. A kubelet that serves several
   /// nodes at one port must limit such a request to that node, because the API server has
   /// authorized the user for no other. Users of the proxy can neither set nor remove the header.
-  ///
-  /// @since 1.4
   String NODE_HEADER = "Binnacle-Node";
 
   /// Whether the controller listens at an address now. The result must be false after it has closed

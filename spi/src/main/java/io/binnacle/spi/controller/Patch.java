@@ -5,7 +5,6 @@ import io.binnacle.spi.value.Value;
 /// A change of an object, in one of the formats that the API accepts.
 ///
 /// @param body a list of operations for [Format#JSON], otherwise an object
-/// @since 1.2
 public record Patch(Format format, Value body) {
 
   /// The formats of patches.

@@ -5,8 +5,6 @@ import java.time.Duration;
 
 /// The queue of the keys that a controller reconciles. A key that is added several times is in the
 /// queue only once. Thread-safe; no method blocks.
-///
-/// @since 1.2
 public interface ReconcileQueue {
 
   /// Adds a key, which is reconciled as soon as a worker is free.

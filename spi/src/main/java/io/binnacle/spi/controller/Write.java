@@ -7,7 +7,6 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 ///
 /// @param <T> the type of the items
 /// @param <R> what the request returns, usually the stored object
-/// @since 1.4
 @FunctionalInterface
 public interface Write<T, R> {
 

@@ -5,7 +5,6 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 /// How one write of [ControllerClient#writeAll] ended.
 ///
 /// @param <R> what the request returns, usually the stored object
-/// @since 1.4
 public sealed interface WriteResult<R> {
 
   /// Returns the response.

@@ -11,8 +11,6 @@ import io.binnacle.spi.value.ObjectValue;
 ///         "device.capacity['gpu.example.com'].memory.isGreaterThan(quantity('40Gi'))");
 /// boolean fits = large.selects("gpu.example.com", device);
 /// ```
-///
-/// @since 1.2
 @FunctionalInterface
 public interface DeviceSelector {
 

@@ -5,8 +5,6 @@ import io.binnacle.spi.value.Value;
 import java.util.Map;
 
 /// A compiled expression. Immutable and thread-safe.
-///
-/// @since 1.2
 public interface Expression {
 
   /// Returns the expression as it was written.

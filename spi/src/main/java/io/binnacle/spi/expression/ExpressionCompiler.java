@@ -16,8 +16,6 @@ import io.binnacle.spi.SpiException;
 /// }
 /// Value result = rule.evaluate(Map.of("claims", claims));
 /// ```
-///
-/// @since 1.2
 @FunctionalInterface
 public interface ExpressionCompiler {
 

@@ -3,8 +3,6 @@ package io.binnacle.spi.expression;
 import java.util.Map;
 
 /// The declared type of a variable in expressions, or of a part of its value. Immutable.
-///
-/// @since 1.2
 public sealed interface ExpressionType {
 
   /// A type without parts.

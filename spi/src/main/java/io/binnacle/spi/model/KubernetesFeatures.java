@@ -16,8 +16,6 @@ import java.util.Set;
 /// ```
 ///
 /// Immutable and thread-safe. Instances with the same content are equal.
-///
-/// @since 1.4
 public final class KubernetesFeatures {
   private final KubernetesVersion version;
   private final Set<String> enabledGates;

@@ -1,8 +1,6 @@
 package io.binnacle.spi.model;
 
 /// A release of Kubernetes, such as 1.36.3.
-///
-/// @since 1.4
 public record KubernetesVersion(int major, int minor, int patch) {
   /// Returns whether this release belongs to a minor version or to a later one.
   public boolean isAtLeast(int otherMajor, int otherMinor) {

@@ -11,6 +11,5 @@ import java.util.Optional;
 ///
 /// @param before the object before the change; empty if it is new
 /// @param after the object after the change; empty if it was deleted
-/// @since 1.3
 public record ClusterEvent(
     GroupVersionResource resource, Optional<ObjectValue> before, Optional<ObjectValue> after) {}

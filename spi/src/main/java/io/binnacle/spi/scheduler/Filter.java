@@ -10,8 +10,6 @@ import java.util.Optional;
 /// pods removed or added. A filter that reads only the [NodeInfo] that it is given needs no more
 /// code for that. A filter with state about other pods, such as a count per zone, overrides
 /// [#addPod] and [#removePod].
-///
-/// @since 1.3
 @FunctionalInterface
 public interface Filter {
   /// Returns why the pod cannot run on a node; empty if it can.

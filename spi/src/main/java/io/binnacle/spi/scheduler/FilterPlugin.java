@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// Excludes the nodes on which a pod cannot run.
-///
-/// @since 1.3
 public non-sealed interface FilterPlugin extends SchedulerPlugin {
   /// Computes what the plugin needs to know about a pod, once for each attempt to schedule it.
   ///

@@ -4,8 +4,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// A node and its pods, as the scheduler sees them. Immutable.
-///
-/// @since 1.3
 public interface NodeInfo {
   /// The Node object.
   ObjectValue node();

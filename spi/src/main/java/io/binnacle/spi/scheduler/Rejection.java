@@ -5,7 +5,6 @@ package io.binnacle.spi.scheduler;
 /// @param reason follows the number of such nodes in the pod's Event, as in `3 node(s) were in
 ///   maintenance`, so it should not name the node
 /// @param isUnresolvable whether preemption cannot help on this node
-/// @since 1.3
 public record Rejection(String reason, boolean isUnresolvable) {
   /// Returns a rejection that preempting pods on the node might resolve (`Unschedulable`).
   public static Rejection resolvable(String reason) {

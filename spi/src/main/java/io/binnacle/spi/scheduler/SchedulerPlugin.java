@@ -33,6 +33,4 @@ package io.binnacle.spi.scheduler;
 ///   }
 /// }
 /// ```
-///
-/// @since 1.3
 public sealed interface SchedulerPlugin permits FilterPlugin, ScorePlugin {}

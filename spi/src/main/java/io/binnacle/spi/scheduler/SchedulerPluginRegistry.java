@@ -5,8 +5,6 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// The scheduler plugins that are installed on the server. Only a scheduler needs this type.
-///
-/// @since 1.3
 public interface SchedulerPluginRegistry {
   /// Returns the names of the plugins, sorted.
   List<String> names();

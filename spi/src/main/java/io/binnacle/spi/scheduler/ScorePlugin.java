@@ -7,8 +7,6 @@ import java.util.Optional;
 
 /// Ranks the nodes that passed all filters. The pod gets the node with the highest sum of scores,
 /// each multiplied by its plugin's `weight` in the profile (1 by default).
-///
-/// @since 1.3
 public non-sealed interface ScorePlugin extends SchedulerPlugin {
   /// Computes what the plugin needs to know about a pod. Not called if only one node is feasible.
   ///

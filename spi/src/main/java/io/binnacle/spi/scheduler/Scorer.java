@@ -4,8 +4,6 @@ import io.binnacle.spi.SpiException;
 
 /// Scores nodes for one pod. After [#normalizeScores], every score must be between 0 and
 /// [#MAX_SCORE]; otherwise the pod's attempt fails.
-///
-/// @since 1.3
 @FunctionalInterface
 public interface Scorer {
   /// The score of an ideal node.

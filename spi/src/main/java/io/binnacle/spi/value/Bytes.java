@@ -47,8 +47,6 @@ public final class Bytes implements Comparable<Bytes> {
   ///
   /// Bytes value = Bytes.of(new FileValue(file, length));
   /// ```
-  ///
-  /// @since 1.4
   public interface Source {
     /// Returns the number of bytes, without loading them.
     int length();
@@ -112,8 +110,6 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /// The bytes of a source, which is not read until they are needed; callers get its exceptions.
-  ///
-  /// @since 1.4
   public static Bytes of(Source source) {
     return source.length() == 0 ? EMPTY : new Bytes(NO_BYTES, source);
   }
@@ -133,8 +129,6 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /// Returns what loads these bytes; empty if they stay in memory.
-  ///
-  /// @since 1.4
   public Optional<Source> source() {
     return Optional.ofNullable(source);
   }

@@ -94,8 +94,6 @@ public final class ObjectValue implements Value {
   /// int position = pod.positionOf("spec");
   /// Value spec = position < 0 ? ObjectValue.empty() : pod.valueAt(position);
   /// ```
-  ///
-  /// @since 1.4
   public int positionOf(String name) {
     return names.length <= MAX_SIZE_WITHOUT_INDEX
         ? scan(names, names.length, name)
@@ -128,8 +126,6 @@ public final class ObjectValue implements Value {
 
   /// Whether the value at `path` is the string `text`, as in `pod.hasTextAt("Running", "status",
   /// "phase")`. A missing value equals no string, not even the empty one.
-  ///
-  /// @since 1.3
   public boolean hasTextAt(String text, String... path) {
     return findAt(path) instanceof TextValue found && found.text().equals(text);
   }
@@ -158,8 +154,6 @@ public final class ObjectValue implements Value {
 
   /// The objects in the list at `path`, without items of other types; an empty list when it is
   /// missing or not a list. The result is unmodifiable.
-  ///
-  /// @since 1.3
   public List<ObjectValue> objects(String... path) {
     List<Value> items = items(path);
     if (items.isEmpty()) {
@@ -176,8 +170,6 @@ public final class ObjectValue implements Value {
 
   /// The strings in the list at `path`, without items of other types; an empty list when it is
   /// missing or not a list. The result is unmodifiable.
-  ///
-  /// @since 1.3
   public List<String> texts(String... path) {
     List<String> texts = new ArrayList<>();
     for (Value item : items(path)) {

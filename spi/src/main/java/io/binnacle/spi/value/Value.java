@@ -23,22 +23,16 @@ public sealed interface Value
   /// ```java
   /// ObjectValue.of("kind", Value.of("Event")).toJson(); // {"kind":"Event"}
   /// ```
-  ///
-  /// @since 1.3
   default String toJson() {
     return JsonEncoder.text(this);
   }
 
   /// Returns [#toJson] in UTF-8, in a new array.
-  ///
-  /// @since 1.3
   default byte[] toJsonBytes() {
     return JsonEncoder.write(this);
   }
 
   /// Like [#toJson], with one member or item per line, indented by two spaces.
-  ///
-  /// @since 1.3
   default String toPrettyJson() {
     return JsonEncoder.pretty(this);
   }

@@ -7,7 +7,6 @@ package io.binnacle.spi.webhook;
 /// @param key the private key of the client certificate as PEM
 /// @param serverName the name to send and verify instead of the URL's host
 /// @param insecure whether to accept any server certificate
-/// @since 1.3
 public record ClientTlsSettings(
     String caCertificates, String certificate, String key, String serverName, boolean insecure) {
   /// Verifies servers with the CAs of the Java runtime, and sends no client certificate.

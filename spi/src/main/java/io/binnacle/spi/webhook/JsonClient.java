@@ -13,9 +13,6 @@ import java.time.Duration;
 /// JsonClient client = context.jsonClient(ClientTlsSettings.DEFAULT);
 /// JsonClient.Response response = client.post(url, request, Duration.ofSeconds(5));
 /// ```
-///
-/// @since 1.3
-@FunctionalInterface
 public interface JsonClient {
   /// A response with any status.
   record Response(int status, Bytes body) {}
@@ -34,8 +31,5 @@ public interface JsonClient {
   /// @param timeout the limit for the whole call
   /// @throws SpiException if the URL is invalid, the call fails, or the response is longer than 16
   ///   MiB
-  /// @throws UnsupportedOperationException if the client is not the server's
-  default Response get(String url, String bearerToken, Duration timeout) throws SpiException {
-    throw new UnsupportedOperationException("this client cannot send GET requests");
-  }
+  Response get(String url, String bearerToken, Duration timeout) throws SpiException;
 }

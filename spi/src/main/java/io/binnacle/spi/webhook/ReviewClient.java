@@ -10,8 +10,6 @@ import java.time.Duration;
 /// ObjectValue answer = client.review(tokenReview, Duration.ofSeconds(10));
 /// boolean authenticated = answer.flag("status", "authenticated");
 /// ```
-///
-/// @since 1.2
 @FunctionalInterface
 public interface ReviewClient {
 

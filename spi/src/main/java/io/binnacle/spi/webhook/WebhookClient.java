@@ -14,8 +14,6 @@ import java.time.Duration;
 ///     Duration.ofSeconds(10));
 /// boolean allowed = review.flag("response", "allowed");
 /// ```
-///
-/// @since 1.1
 public interface WebhookClient {
 
   /// Sends a review object, such as an `admission.k8s.io/v1 AdmissionReview`, and returns the
@@ -31,7 +29,6 @@ public interface WebhookClient {
   /// As [#call(ObjectValue, ObjectValue, Duration)], for a webhook whose name is known.
   ///
   /// @param webhook the webhook's name
-  /// @since 1.2
   default ObjectValue call(
       String webhook, ObjectValue clientConfig, ObjectValue review, Duration timeout)
       throws CallFailure {

@@ -40,6 +40,8 @@ import io.binnacle.memory.ConnectionBudget;
 import io.binnacle.memory.MemoryBudget;
 import io.binnacle.memory.ObjectMemory;
 import io.binnacle.memory.RequestMemory;
+import io.binnacle.spi.api.ApiRequest;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.testing.Tier;
 import io.binnacle.threads.CarrierGuard;
 import io.binnacle.threads.ClientThreadLimit;
@@ -170,6 +172,8 @@ class ArchitectureTest {
               "io.binnacle.spi.(storage|authentication|authorization|admission|encryption|audit|controller|scheduler|api)..")
           .should()
           .notDependOnEachOther()
+          // The one client of the API, which every extension's context has too.
+          .ignoreDependency(ApiRequest.class, ControllerClient.class)
           .because("a plugin of one kind must not have to learn another kind");
 
   @ArchTest

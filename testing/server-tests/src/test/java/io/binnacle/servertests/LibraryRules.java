@@ -77,6 +77,7 @@ final class LibraryRules {
               "io.binnacle.dashboard..",
               "io.binnacle.embeddedserver.control..",
               "io.binnacle.etcd.consul..",
+              "io.binnacle.manifests.plugin..",
               "io.binnacle.server.localprocess..",
               "io.binnacle.tls..",
               "io.binnacle.process.logging..")

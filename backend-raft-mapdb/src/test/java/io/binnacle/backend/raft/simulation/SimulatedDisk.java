@@ -9,7 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +74,19 @@ final class SimulatedDisk {
 
       @Override
       public void gauge(String name, DoubleSupplier value, String... tags) {}
+
+      @Override
+      public void counter(String name, DoubleSupplier total, String... tags) {}
+
+      @Override
+      public Timer timer(String name, List<Duration> buckets, String... tags) {
+        return timer(name, tags);
+      }
+
+      @Override
+      public InfoMetric info(String name, String label, String... tags) {
+        return _ -> {};
+      }
     };
   }
 

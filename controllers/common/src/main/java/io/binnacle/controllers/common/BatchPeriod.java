@@ -1,7 +1,7 @@
 package io.binnacle.controllers.common;
 
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,8 +51,8 @@ public final class BatchPeriod {
 
   /// Returns a trigger that delays the keys for updates and deletions. New objects are exempt: the
   /// controller has usually created them itself, and must continue without a pause.
-  public ChangeTrigger delayUpdates(ChangeTrigger trigger) {
-    return new ChangeTrigger(
+  public Trigger delayUpdates(Trigger trigger) {
+    return new Trigger(
         trigger.resource(),
         (before, after) -> {
           Collection<ObjectKey> keys = trigger.keys().of(before, after);

@@ -134,6 +134,11 @@ public final class BuiltInController<C extends Record> implements ControllerFact
   }
 
   @Override
+  public boolean usesServerPermissions() {
+    return true;
+  }
+
+  @Override
   public String name() {
     return name;
   }

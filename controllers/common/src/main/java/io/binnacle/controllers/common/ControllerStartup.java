@@ -1,6 +1,6 @@
 package io.binnacle.controllers.common;
 
-import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Trigger;
 import java.util.List;
 
 /// The time before a controller's first reconciliation, in which every existing object counts as a
@@ -24,8 +24,8 @@ public final class ControllerStartup {
   ///
   /// @param trigger has no side effects, and returns only keys that another trigger returns for the
   ///   existing objects
-  public ChangeTrigger skip(ChangeTrigger trigger) {
-    return new ChangeTrigger(
+  public Trigger skip(Trigger trigger) {
+    return new Trigger(
         trigger.resource(),
         (before, after) -> isOver ? trigger.keys().of(before, after) : List.of());
   }

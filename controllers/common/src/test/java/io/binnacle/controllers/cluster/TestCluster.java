@@ -13,6 +13,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.CertificateOptions;
@@ -75,7 +76,9 @@ public final class TestCluster implements AutoCloseable {
     added.add(Administrators.class);
     plugins =
         PluginRegistry.load(
-            ServiceProviders.adding(Plugin.class, added, directory), Optional.empty());
+            ServiceProviders.adding(Plugin.class, added, directory),
+            Optional.empty(),
+            PluginSections.NONE);
     server =
         BinnacleServer.start(
             TestServerOptions.of(
@@ -411,6 +414,12 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public Following follow(GroupVersionResource resource, Observer observer) throws SpiException {
       throw new SpiException(ErrorKind.CALLER, "TEST", "the client of a test cannot watch");
+    }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+        throws SpiException {
+      return follow(resource, observer);
     }
   }
 }

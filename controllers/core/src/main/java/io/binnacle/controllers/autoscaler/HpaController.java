@@ -8,9 +8,9 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ApiResource;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.autoscaling.v2.HorizontalPodAutoscaler;
 import io.binnacle.views.client.Triggers;
@@ -51,7 +51,7 @@ public final class HpaController implements TypedController {
   /// The controller's own changes of the status must not start the next round immediately. Without
   /// the gate, a new spec does not either.
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     boolean followsSpec = FeatureGate.HPA_GENERATION.isEnabledIn(context.kubernetesFeatures());
     return List.of(
         Triggers.onChange(

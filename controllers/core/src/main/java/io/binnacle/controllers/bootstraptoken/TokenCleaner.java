@@ -6,8 +6,8 @@ import static io.binnacle.controllers.common.ExpectedFailure.attempt;
 import io.binnacle.kinds.token.BootstrapTokenSecret;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -32,7 +32,7 @@ public final class TokenCleaner implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.of(
             Secret.TYPE,

@@ -47,7 +47,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
   private final TypedInformer<Endpoints> endpoints;
   private final TypedInformer<ConfigMap> configMaps;
   private final TypedInformer.Index<ConfigMap> pinsByHost;
-  private final Optional<Path> servingCertificate;
+  private final Path servingCertificate;
   private final List<String> configuredServerHosts;
 
   AddressOwnerLookup(PluginContext context, List<String> configuredServerHosts) {
@@ -59,7 +59,7 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
     this.endpoints = TypedInformer.of(context, Endpoints.TYPE);
     this.configMaps = TypedInformer.of(context, ConfigMap.TYPE);
     this.pinsByHost = configMaps.index(PINNED_HOSTS);
-    this.servingCertificate = context.serverKeys().map(keys -> keys.resolve("apiserver.crt"));
+    this.servingCertificate = context.serverKeys().resolve("apiserver.crt");
     this.configuredServerHosts = List.copyOf(configuredServerHosts);
   }
 
@@ -152,18 +152,17 @@ final class AddressOwnerLookup implements KubeletServingPolicy.Cluster {
 
   /// Reads the file each time, since the server renews it and requests are rare.
   private List<String> certificateHosts() throws SpiException {
-    Optional<Path> file = servingCertificate.filter(Files::exists);
-    if (file.isEmpty()) {
+    if (!Files.exists(servingCertificate)) {
       return List.of();
     }
     try {
-      X509Certificate certificate = PemFile.read(file.get()).certificates().getFirst();
+      X509Certificate certificate = PemFile.read(servingCertificate).certificates().getFirst();
       return Stream.ofNullable(certificate.getSubjectAlternativeNames())
           .flatMap(Collection::stream)
           .map(name -> String.valueOf(name.get(1)))
           .toList();
     } catch (CertificateParsingException e) {
-      throw SpiException.misconfigured("cannot read " + file.get() + ": " + e.getMessage());
+      throw SpiException.misconfigured("cannot read " + servingCertificate + ": " + e.getMessage());
     }
   }
 

@@ -2,8 +2,8 @@ package io.binnacle.controllers.certificate;
 
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ResourceObject;
@@ -55,7 +55,7 @@ public final class CertificateRequestCleaner<T extends ResourceObject<T>>
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(Triggers.self(requests.type()));
   }
 

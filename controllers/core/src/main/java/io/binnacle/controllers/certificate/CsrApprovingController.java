@@ -2,8 +2,8 @@ package io.binnacle.controllers.certificate;
 
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.authorization.v1.ResourceAttributes;
@@ -42,7 +42,7 @@ public final class CsrApprovingController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(Triggers.self(CertificateSigningRequest.TYPE));
   }
 

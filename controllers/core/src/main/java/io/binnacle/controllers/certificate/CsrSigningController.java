@@ -5,8 +5,8 @@ import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.views.certificates.v1.CertificateSigningRequest;
@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 /// Signs the approved requests of upstream's signers.
 public final class CsrSigningController implements TypedController {
   private final SigningSettings settings;
-  private final Optional<Path> serverKeys;
+  private final Path serverKeys;
   private final TypedInformer<CertificateSigningRequest> csrs;
   private final Clock clock;
   private final RandomGenerator random;
@@ -48,7 +48,7 @@ public final class CsrSigningController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(Triggers.self(CertificateSigningRequest.TYPE));
   }
 

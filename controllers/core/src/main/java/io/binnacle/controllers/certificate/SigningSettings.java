@@ -53,7 +53,7 @@ public record SigningSettings(
   /// Checks that the authorities of all signers can be used. Reads each one once.
   ///
   /// @param serverKeys the directory with the server's own authority
-  void checkAuthorities(Optional<Path> serverKeys) throws SpiException {
+  void checkAuthorities(Path serverKeys) throws SpiException {
     Set<CaFiles> checked = new HashSet<>();
     for (Signer signer : Signer.values()) {
       Optional<CaFiles> files = filesOf(signer, serverKeys);
@@ -67,14 +67,14 @@ public record SigningSettings(
   /// requests.
   ///
   /// @param serverKeys the directory with the server's own authority
-  Optional<SigningCa> authority(Signer signer, Optional<Path> serverKeys) throws SpiException {
+  Optional<SigningCa> authority(Signer signer, Path serverKeys) throws SpiException {
     Optional<CaFiles> files = filesOf(signer, serverKeys);
     return files.isEmpty()
         ? Optional.empty()
         : Optional.of(SigningCa.read(files.get().certificate(), files.get().key()));
   }
 
-  private Optional<CaFiles> filesOf(Signer signer, Optional<Path> serverKeys) throws SpiException {
+  private Optional<CaFiles> filesOf(Signer signer, Path serverKeys) throws SpiException {
     Optional<CaFiles> ownAuthority =
         switch (signer) {
           case KUBELET_SERVING ->
@@ -96,8 +96,8 @@ public record SigningSettings(
         ? ownAuthority
         : pair(
             signer,
-            clusterSigningCertFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.crt"))),
-            clusterSigningKeyFile.or(() -> serverKeys.map(keys -> keys.resolve("ca.key"))));
+            clusterSigningCertFile.or(() -> Optional.of(serverKeys.resolve("ca.crt"))),
+            clusterSigningKeyFile.or(() -> Optional.of(serverKeys.resolve("ca.key"))));
   }
 
   private static Optional<CaFiles> pair(

@@ -12,10 +12,7 @@ import java.util.Optional;
 record RootCaFile(Path path) {
   /// Returns the configured file, or else that of the cluster CA.
   static RootCaFile of(Optional<Path> configured, PluginContext context) throws SpiException {
-    return new RootCaFile(
-        configured
-            .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
-            .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required")));
+    return new RootCaFile(configured.orElse(context.serverKeys().resolve("ca.crt")));
   }
 
   String read() throws SpiException {

@@ -7,8 +7,8 @@ import static io.binnacle.controllers.common.ExpectedFailure.attempt;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -63,7 +63,7 @@ public final class RootCaPublisher extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(Namespace.TYPE),
         Triggers.of(

@@ -4,8 +4,8 @@ import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.certificates.v1.ClusterTrustBundle;
 import io.binnacle.views.certificates.v1.ClusterTrustBundleSpec;
@@ -61,7 +61,7 @@ public final class TrustBundlePublisher extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.of(
             ClusterTrustBundle.TYPE, bundle -> isOfSigner(bundle) ? List.of(KEY) : List.of()));

@@ -4,8 +4,8 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -42,7 +42,7 @@ public final class ClusterRoleAggregationController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     // Any aggregated role may have selected the changed one before, so all are reconciled.
     return List.of(
         Triggers.of(

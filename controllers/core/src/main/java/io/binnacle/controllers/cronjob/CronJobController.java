@@ -6,8 +6,8 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.CronJob;
 import io.binnacle.views.batch.v1.Job;
@@ -56,7 +56,7 @@ public final class CronJobController extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(CronJob.TYPE, this::keysOf),
         Triggers.of(Job.TYPE, CronJobController::cronJobOf));

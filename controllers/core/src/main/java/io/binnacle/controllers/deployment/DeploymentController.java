@@ -9,9 +9,9 @@ import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.apps.v1.Deployment;
@@ -44,7 +44,7 @@ public final class DeploymentController extends WorkloadController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(Deployment.TYPE),
         ofOwned(refManager.trigger(DeploymentController::selectorOf)),

@@ -8,9 +8,9 @@ import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.IntOrString;
@@ -51,12 +51,12 @@ public final class DisruptionController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     triggers.add(Triggers.self(PodDisruptionBudget.TYPE));
     triggers.add(Triggers.onChange(Pod.TYPE, this::affectedByPod));
     for (ResourceType<?> workload : WorkloadScales.WORKLOADS) {
-      triggers.add(new ChangeTrigger(workload.resource(), this::affectedByWorkload));
+      triggers.add(new Trigger(workload.resource(), this::affectedByWorkload));
     }
     return triggers;
   }

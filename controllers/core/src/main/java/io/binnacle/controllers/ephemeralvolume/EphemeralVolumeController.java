@@ -3,9 +3,9 @@ package io.binnacle.controllers.ephemeralvolume;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -38,7 +38,7 @@ public final class EphemeralVolumeController implements TypedController {
   /// The volumes of a pod never change: only new pods matter, and claims that are deleted or get
   /// another owner.
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(
             Pod.TYPE,

@@ -6,11 +6,11 @@ import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.apiextensions.v1.CustomResourceDefinition;
@@ -77,7 +77,7 @@ public final class GarbageCollector extends QueueingController implements Lifecy
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(
             CustomResourceDefinition.TYPE,

@@ -5,8 +5,8 @@ import io.binnacle.controllers.common.ContentHash;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -64,7 +64,7 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
 
   /// Returns the trigger that reconciles the workload of a changed revision, as
   /// [ControllerRefManager#trigger] does.
-  public ChangeTrigger trigger(Function<O, LabelSelector> selectorOf) {
+  public Trigger trigger(Function<O, LabelSelector> selectorOf) {
     return refManager.trigger(selectorOf);
   }
 

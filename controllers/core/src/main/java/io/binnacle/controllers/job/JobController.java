@@ -8,8 +8,8 @@ import io.binnacle.controllers.common.workload.WorkloadController;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.Job;
@@ -59,7 +59,7 @@ public final class JobController extends WorkloadController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(Job.TYPE),
         ofOwned(refManager.trigger(JobController::selectorOf)),

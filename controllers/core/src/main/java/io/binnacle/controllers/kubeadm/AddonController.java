@@ -4,11 +4,11 @@ import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.controllers.common.manifest.Manifests;
 import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -56,7 +56,7 @@ public final class AddonController implements Controller, RoleOwner {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return Stream.concat(Manifest.triggers(all()).stream(), Stream.of(RolloutOrder.trigger()))
         .toList();
   }

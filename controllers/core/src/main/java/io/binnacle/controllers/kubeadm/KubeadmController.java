@@ -7,9 +7,9 @@ import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
@@ -51,11 +51,7 @@ public final class KubeadmController extends QueueingController implements RoleO
       throws SpiException {
     KubeadmController controller =
         new KubeadmController(settings, context.kubernetesFeatures().version());
-    Path file =
-        settings
-            .rootCaFile()
-            .or(() -> context.serverKeys().map(keys -> keys.resolve("ca.crt")))
-            .orElseThrow(() -> SpiException.misconfigured("root-ca-file: is required"));
+    Path file = settings.rootCaFile().orElse(context.serverKeys().resolve("ca.crt"));
     context.watchFiles(List.of(file), () -> controller.loadCaBundle(file));
     return controller;
   }
@@ -77,7 +73,7 @@ public final class KubeadmController extends QueueingController implements RoleO
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return Manifest.triggers(Stream.concat(manifests.stream(), Stream.of(clusterInfo())).toList());
   }
 

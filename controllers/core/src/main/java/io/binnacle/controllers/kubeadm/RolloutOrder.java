@@ -2,8 +2,8 @@ package io.binnacle.controllers.kubeadm;
 
 import io.binnacle.controllers.common.manifest.Manifest;
 import io.binnacle.kinds.meta.Conditions;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.apps.v1.DaemonSet;
@@ -22,7 +22,7 @@ record RolloutOrder(List<Manifest> enabled) {
   private static final ObjectKey COREDNS = new ObjectKey("kube-system", "coredns");
   private static final ObjectKey KUBE_PROXY = new ObjectKey("kube-system", "kube-proxy");
 
-  static ChangeTrigger trigger() {
+  static Trigger trigger() {
     return Triggers.of(
         Deployment.TYPE, each -> each.key().equals(COREDNS) ? List.of(KUBE_PROXY) : List.of());
   }

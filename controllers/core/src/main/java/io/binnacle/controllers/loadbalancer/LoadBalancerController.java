@@ -11,9 +11,9 @@ import io.binnacle.kinds.simulation.SimulatedAddresses;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -92,7 +92,7 @@ public final class LoadBalancerController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Service.TYPE, this::affectedBy),
         Triggers.onDelete(

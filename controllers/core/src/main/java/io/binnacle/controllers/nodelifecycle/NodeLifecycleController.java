@@ -10,8 +10,8 @@ import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.Triggers;
@@ -96,7 +96,7 @@ public final class NodeLifecycleController extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, this::nodeChanged),
         Triggers.onChange(Node.TYPE, this::podsOfFailureDuringStartup),

@@ -3,9 +3,9 @@ package io.binnacle.controllers.nodettl;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.Triggers;
@@ -38,7 +38,7 @@ public final class NodeTtlController extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(Triggers.onChange(Node.TYPE, this::nodeChanged));
   }
 

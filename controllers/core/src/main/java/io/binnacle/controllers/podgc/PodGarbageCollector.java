@@ -8,8 +8,8 @@ import io.binnacle.controllers.common.pod.PodsByNode;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -60,7 +60,7 @@ public final class PodGarbageCollector extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, PodGarbageCollector::nodeChanged),
         Triggers.onChange(Pod.TYPE, this::podChanged));

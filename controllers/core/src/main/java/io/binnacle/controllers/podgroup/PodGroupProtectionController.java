@@ -4,8 +4,8 @@ import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -34,7 +34,7 @@ public final class PodGroupProtectionController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(PodGroup.TYPE),
         Triggers.of(Pod.TYPE, PodGroupProtectionController::groupInUse));

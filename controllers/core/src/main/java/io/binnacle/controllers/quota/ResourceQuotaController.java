@@ -7,8 +7,8 @@ import io.binnacle.kinds.quota.Evaluator;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.spi.value.ObjectValue;
@@ -55,8 +55,8 @@ public final class ResourceQuotaController extends QueueingController implements
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     // Admission and this controller change the status, which is no reason to compute it again.
     triggers.add(
         Triggers.onChange(
@@ -72,7 +72,7 @@ public final class ResourceQuotaController extends QueueingController implements
             DeviceClass.TYPE, (_, _) -> quotas.list().stream().map(ResourceQuota::key).toList()));
     for (Measured measured : resources.inDetail()) {
       triggers.add(
-          new ChangeTrigger(
+          new Trigger(
               measured.resource(),
               (before, after) -> {
                 before.ifPresent(object -> replenish(object, after, measured.evaluator()));

@@ -11,8 +11,8 @@ import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.ResourceObject;
@@ -73,8 +73,8 @@ public final class ReplicaSetController<O extends ResourceObject<O>> extends Wor
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    ChangeTrigger.Keys ownersOfPod = ofOwned(refManager.trigger(selectorOf)).keys();
+  public List<Trigger> triggers() {
+    Trigger.Keys ownersOfPod = ofOwned(refManager.trigger(selectorOf)).keys();
     return List.of(
         Triggers.self(owners.type()),
         Triggers.onChange(

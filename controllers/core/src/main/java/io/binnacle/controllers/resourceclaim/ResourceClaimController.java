@@ -5,8 +5,8 @@ import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.client.Indexer;
@@ -87,8 +87,8 @@ public final class ResourceClaimController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     triggers.add(Triggers.onChange(Pod.TYPE, ResourceClaimController::podOrClaims));
     triggers.add(Triggers.of(ResourceClaim.TYPE, this::claimAndPods));
     triggers.add(

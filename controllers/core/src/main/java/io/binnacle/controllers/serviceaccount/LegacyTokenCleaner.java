@@ -10,6 +10,7 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 
 /// Invalidates and later deletes the tokens that older releases of Kubernetes have created for each
@@ -72,6 +74,11 @@ public final class LegacyTokenCleaner implements TypedController {
   @Override
   public void setQueue(ReconcileQueue queue) {
     queue.add(TRACKING);
+  }
+
+  @Override
+  public List<Trigger> triggers() {
+    return List.of();
   }
 
   @Override

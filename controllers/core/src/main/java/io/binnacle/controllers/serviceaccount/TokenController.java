@@ -7,8 +7,8 @@ import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -74,7 +74,7 @@ final class TokenController extends QueueingController implements Lifecycle {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Secret.TYPE, this::secretChanged),
         Triggers.of(

@@ -3,13 +3,11 @@ package io.binnacle.controllers.serviceaccount;
 import io.binnacle.files.TextFile;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.authentication.TokenTrust;
 import io.binnacle.spi.controller.Controller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,19 +20,11 @@ public final class TokenControllerFactory {
 
   public static Controller create(TokenSettings settings, PluginContext context)
       throws SpiException {
-    String issuer =
-        context.tokenTrust().map(TokenTrust::issuers).orElse(List.of()).stream()
-            .findFirst()
-            .orElse(LEGACY_ISSUER);
-    Optional<Path> serverKeys = context.serverKeys();
-    Path key =
-        settings
-            .serviceAccountPrivateKeyFile()
-            .or(() -> serverKeys.map(keys -> keys.resolve("sa.key")))
-            .orElseThrow(
-                () -> SpiException.misconfigured("service-account-private-key-file: is required"));
+    String issuer = context.tokenTrust().issuers().stream().findFirst().orElse(LEGACY_ISSUER);
+    Path serverKeys = context.serverKeys();
+    Path key = settings.serviceAccountPrivateKeyFile().orElse(serverKeys.resolve("sa.key"));
     Optional<Path> caFile =
-        settings.rootCaFile().or(() -> serverKeys.map(keys -> keys.resolve("ca.crt")));
+        settings.rootCaFile().or(() -> Optional.of(serverKeys.resolve("ca.crt")));
     TokenController controller = new TokenController(context);
     context.watchFiles(
         Stream.concat(Stream.of(key), caFile.stream()).toList(),

@@ -13,9 +13,9 @@ import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ResourceObject;
@@ -78,7 +78,7 @@ public final class SimulationCleanupController implements TypedController, RoleO
     private static final String MATCH = "match";
 
     private final TypedInformer.Index<T> index;
-    private final ChangeTrigger trigger;
+    private final Trigger trigger;
 
     Matches(PluginContext context, ResourceType<T> type, Predicate<T> condition) {
       index =
@@ -124,7 +124,7 @@ public final class SimulationCleanupController implements TypedController, RoleO
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         services.trigger,
         servicesAsCloud.trigger,

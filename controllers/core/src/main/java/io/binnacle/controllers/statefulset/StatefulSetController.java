@@ -12,9 +12,9 @@ import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.apps.v1.StatefulSet;
@@ -63,7 +63,7 @@ public final class StatefulSetController extends WorkloadController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(StatefulSet.TYPE),
         ofOwned(refManager.trigger(StatefulSetController::selectorOf)),

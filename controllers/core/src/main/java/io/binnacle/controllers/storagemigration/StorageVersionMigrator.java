@@ -1,14 +1,14 @@
 package io.binnacle.controllers.storagemigration;
 
-import io.binnacle.apimachinery.version.VersionChange;
 import static io.binnacle.controllers.storagemigration.MigrationConditions.isFinished;
 import static io.binnacle.controllers.storagemigration.MigrationConditions.isRunning;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
@@ -52,7 +52,7 @@ public final class StorageVersionMigrator implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.of(StorageVersionMigration.TYPE, migration -> List.of(resourceOf(migration))));
   }

@@ -6,8 +6,8 @@ import io.binnacle.controllers.common.claim.PodDeviceClaim;
 import io.binnacle.controllers.common.pod.Disruption;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -66,8 +66,8 @@ public final class DeviceTaintEvictionController extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     triggers.add(Triggers.of(ResourceClaim.TYPE, DeviceClaims::usersOf));
     triggers.add(Triggers.onChange(ResourceSlice.TYPE, this::sliceChanged));
     triggers.add(Triggers.onChange(Pod.TYPE, this::podChanged));

@@ -3,8 +3,8 @@ package io.binnacle.controllers.ttlafterfinished;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.batch.v1.Job;
 import io.binnacle.views.client.Triggers;
@@ -31,7 +31,7 @@ public final class TtlAfterFinishedController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.of(Job.TYPE, job -> expiry(job).isPresent() ? List.of(job.key()) : List.of()));
   }

@@ -8,6 +8,7 @@ import io.binnacle.kinds.volume.StorageClasses;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedClient;
@@ -47,6 +48,11 @@ public final class DefaultStorageClassController implements TypedController, Rol
   @Override
   public int workers() {
     return 1;
+  }
+
+  @Override
+  public List<Trigger> triggers() {
+    return List.of();
   }
 
   @Override

@@ -8,8 +8,8 @@ import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.client.Triggers;
@@ -57,7 +57,7 @@ public final class VolumeBinder extends QueueingController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.of(PersistentVolumeClaim.TYPE, this::claimAndVolumes),
         Triggers.onChange(PersistentVolume.TYPE, this::volumeAndClaims),

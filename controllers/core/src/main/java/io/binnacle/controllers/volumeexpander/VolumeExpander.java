@@ -5,9 +5,9 @@ import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.kinds.volume.VolumeFields;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.client.Triggers;
@@ -35,7 +35,7 @@ public final class VolumeExpander implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(Triggers.onChange(PersistentVolumeClaim.TYPE, VolumeExpander::keyOfGrowing));
   }
 

@@ -5,8 +5,8 @@ import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -54,8 +54,8 @@ public final class PvcProtectionController implements TypedController {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     triggers.add(
         Triggers.of(PersistentVolumeClaim.TYPE, claim -> keysOf(namespaceOfUnfinished(claim))));
     triggers.add(Triggers.onChange(Pod.TYPE, this::namespaceOfReleased));

@@ -5,7 +5,7 @@ import io.binnacle.controllers.common.claim.PodClaims;
 import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Triggers;
 import io.binnacle.views.client.TypedClient;
@@ -42,7 +42,7 @@ final class UnusedCondition {
   }
 
   /// Returns the triggers, whose keys are those of claims.
-  List<ChangeTrigger> triggers() {
+  List<Trigger> triggers() {
     return List.of(
         Triggers.self(PersistentVolumeClaim.TYPE),
         Triggers.onChange(Pod.TYPE, UnusedCondition::claimsWithOtherUsers));

@@ -2,8 +2,8 @@ package io.binnacle.controllers.volumeprotection;
 
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -53,7 +53,7 @@ public final class VolumeAttributesClassProtectionController implements TypedCon
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.self(VolumeAttributesClass.TYPE),
         Triggers.of(PersistentVolumeClaim.TYPE, claim -> keysOf(classesOf(claim))),

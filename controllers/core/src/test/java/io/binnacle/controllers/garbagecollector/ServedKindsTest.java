@@ -104,5 +104,10 @@ class ServedKindsTest {
         public void close() {}
       };
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 }

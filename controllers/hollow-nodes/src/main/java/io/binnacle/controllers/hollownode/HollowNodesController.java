@@ -20,9 +20,9 @@ import io.binnacle.memory.HeapPlan;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.KubeletHost;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.ResourceObject;
@@ -76,7 +76,7 @@ final class HollowNodesController extends QueueingController
   private final NodeLeases leases;
   private final HollowPods pods;
   private final RequestHandler kubelet;
-  private final Optional<Path> serverKeys;
+  private final Path serverKeys;
   private final Clock clock;
   private final ReconcileLimiter stops = new ReconcileLimiter(STOPPING_WORKERS, queue);
   private final ReconcileLimiter renewals = new ReconcileLimiter(RENEWING_WORKERS, queue);
@@ -172,7 +172,7 @@ final class HollowNodesController extends QueueingController
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Node.TYPE, this::affectedByNode),
         Triggers.onChange(
@@ -181,7 +181,7 @@ final class HollowNodesController extends QueueingController
         waitingPods(Secret.TYPE, Reference.Kind.SECRET));
   }
 
-  private <T extends ResourceObject<T>> ChangeTrigger waitingPods(
+  private <T extends ResourceObject<T>> Trigger waitingPods(
       ResourceType<T> type, Reference.Kind kind) {
     return Triggers.onChange(
         type,

@@ -28,6 +28,11 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
   }
 
   @Override
+  public boolean usesServerPermissions() {
+    return true;
+  }
+
+  @Override
   public String name() {
     return NAME;
   }

@@ -11,7 +11,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /// The ports of the kubelet of all hollow nodes. Requests for a node's metrics do not name the
 /// node, so each of the first nodes has a port of its own. Thread-safe.
@@ -34,7 +33,7 @@ final class KubeletPorts implements AutoCloseable {
 
   /// Begins to listen.
   static KubeletPorts open(
-      HollowNodesSettings settings, RequestHandler kubelet, Optional<Path> serverKeys, Clock clock)
+      HollowNodesSettings settings, RequestHandler kubelet, Path serverKeys, Clock clock)
       throws SpiException {
     // Not the time of the first connection, by which a test may have advanced the clock.
     Instant started = clock.instant();

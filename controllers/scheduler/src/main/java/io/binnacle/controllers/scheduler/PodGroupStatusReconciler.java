@@ -3,8 +3,8 @@ package io.binnacle.controllers.scheduler;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.PodGroup;
 import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.Triggers;
@@ -42,7 +42,7 @@ final class PodGroupStatusReconciler {
     return PodGroup.keyOf(pod).filter(_ -> !pod.spec().nodeName().isEmpty());
   }
 
-  List<ChangeTrigger> changeTriggers() {
+  List<Trigger> triggers() {
     return List.of(
         Triggers.of(PodGroup.TYPE, group -> List.of(queueKey(group.key()))),
         Triggers.of(
@@ -54,7 +54,7 @@ final class PodGroupStatusReconciler {
     return new ObjectKey(group.namespace(), PREFIX + group.name());
   }
 
-  /// Does nothing for keys that are not from [#changeTriggers].
+  /// Does nothing for keys that are not from [#triggers].
   void reconcile(ObjectKey key, TypedClient client) throws ApiFailure {
     if (!key.name().startsWith(PREFIX)) {
       return;

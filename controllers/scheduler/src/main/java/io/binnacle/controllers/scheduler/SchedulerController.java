@@ -15,9 +15,9 @@ import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.MemoryAccounting;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
@@ -120,8 +120,8 @@ final class SchedulerController implements TypedController, Lifecycle {
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
-    List<ChangeTrigger> triggers = new ArrayList<>();
+  public List<Trigger> triggers() {
+    List<Trigger> triggers = new ArrayList<>();
     triggers.add(Triggers.onChange(Pod.TYPE, this::podChanged));
     Set<GroupVersionResource> others = new LinkedHashSet<>(VolumeObjects.RESOURCES);
     others.addAll(DynamicResources.RESOURCES);
@@ -130,12 +130,12 @@ final class SchedulerController implements TypedController, Lifecycle {
     plugins.forEach(plugin -> others.addAll(plugin.watchedResources()));
     if (scheduledGroups.isPresent()) {
       others.add(PodGroup.TYPE.resource());
-      triggers.addAll(scheduledGroups.get().changeTriggers());
+      triggers.addAll(scheduledGroups.get().triggers());
     }
     others.remove(Pod.TYPE.resource());
     for (GroupVersionResource resource : others) {
       triggers.add(
-          new ChangeTrigger(
+          new Trigger(
               resource,
               (before, after) ->
                   changed(new ObjectChange(resource, before, after), /* isLarge= */ false)));

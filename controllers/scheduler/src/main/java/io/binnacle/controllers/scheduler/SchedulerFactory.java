@@ -38,6 +38,11 @@ final class SchedulerFactory implements ControllerFactory<SchedulerFactory.Setti
   }
 
   @Override
+  public boolean usesServerPermissions() {
+    return true;
+  }
+
+  @Override
   public String name() {
     return "scheduler";
   }

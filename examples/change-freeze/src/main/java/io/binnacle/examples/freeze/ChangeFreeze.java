@@ -45,7 +45,8 @@ final class ChangeFreeze implements ValidatingAdmission, Lifecycle {
   }
 
   @Override
-  public Verdict validate(AdmissionRequest request, AdmissionContext context) throws SpiException {
+  public Verdict validate(AdmissionRequest request) throws SpiException {
+    AdmissionContext context = request.context();
     if (config.exemptGroups().stream().anyMatch(request.user()::inGroup)) {
       return Verdict.allowed();
     }

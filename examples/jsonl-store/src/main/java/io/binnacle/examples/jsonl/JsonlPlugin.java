@@ -2,9 +2,9 @@ package io.binnacle.examples.jsonl;
 
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class JsonlPlugin implements Plugin {
     }
 
     @Override
-    public StorageBackend create(Config config, PluginContext context) {
+    public StorageBackend create(Config config, StoreContext context) {
       Path file = config.file().orElse(context.dataDirectory().resolve("store.jsonl"));
       return new JsonlStore(new LineFile(file, config.fsync()));
     }

@@ -2,11 +2,11 @@ package io.binnacle.tck.storage;
 
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,7 +35,7 @@ public final class MemoryPlugin implements Plugin {
     }
 
     @Override
-    public StorageBackend create(Config config, PluginContext context) throws SpiException {
+    public StorageBackend create(Config config, StoreContext context) throws SpiException {
       if (config.compactionInterval().isNegative()) {
         throw SpiException.misconfigured("compaction-interval must not be negative");
       }

@@ -1,13 +1,12 @@
 package io.binnacle.mvcc.memory;
 
-import io.binnacle.mvcc.BuiltInStore;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,10 +27,10 @@ public final class MemoryPlugin implements Plugin {
 
   @Override
   public List<StorageFactory<?>> storage() {
-    return List.of(new BuiltInStore<>("memory", Config.class, MemoryPlugin::create));
+    return List.of(StorageFactory.of("memory", Config.class, MemoryPlugin::create));
   }
 
-  private static StorageBackend create(Config config, PluginContext context) throws SpiException {
+  private static StorageBackend create(Config config, StoreContext context) throws SpiException {
     return new MemoryBackend(context.ticker(), config.historyLimits());
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.views.client;
 
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.ResourceObject;
@@ -15,7 +14,7 @@ import java.util.function.Function;
 /// must not block.
 ///
 /// ```java
-/// public List<ChangeTrigger> changeTriggers() {
+/// public List<Trigger> triggers() {
 ///   return List.of(Triggers.self(Job.TYPE), Triggers.of(Pod.TYPE, this::jobsOf));
 /// }
 /// ```
@@ -23,29 +22,28 @@ public final class Triggers {
   private Triggers() {}
 
   /// Reconciles each changed or deleted object itself.
-  public static ChangeTrigger self(ResourceType<?> type) {
-    return ChangeTrigger.of(Trigger.self(type.resource()));
+  public static Trigger self(ResourceType<?> type) {
+    return Trigger.self(type.resource());
   }
 
   /// Reconciles what `keys` returns for an object before a change and for the object after it.
-  public static <T extends ResourceObject<T>> ChangeTrigger of(
+  public static <T extends ResourceObject<T>> Trigger of(
       ResourceType<T> type, Function<T, Collection<ObjectKey>> keys) {
-    return ChangeTrigger.of(
-        new Trigger(type.resource(), object -> List.copyOf(keys.apply(type.view(object)))));
+    return new Trigger(type.resource(), object -> List.copyOf(keys.apply(type.view(object))));
   }
 
   /// Reconciles what `keys` returns for a change.
   ///
-  /// @param keys gets the object before and after the change, as [ChangeTrigger.Keys#of] does
-  public static <T extends ResourceObject<T>> ChangeTrigger onChange(
+  /// @param keys gets the object before and after the change, as [Trigger.Keys#of] does
+  public static <T extends ResourceObject<T>> Trigger onChange(
       ResourceType<T> type, BiFunction<Optional<T>, Optional<T>, Collection<ObjectKey>> keys) {
-    return new ChangeTrigger(
+    return new Trigger(
         type.resource(),
         (before, after) -> keys.apply(before.map(type::view), after.map(type::view)));
   }
 
   /// Reconciles what `keys` returns for the last state of an object that is gone.
-  public static <T extends ResourceObject<T>> ChangeTrigger onDelete(
+  public static <T extends ResourceObject<T>> Trigger onDelete(
       ResourceType<T> type, Function<T, Collection<ObjectKey>> keys) {
     return onChange(
         type,

@@ -216,5 +216,10 @@ class EscalationCheckTest {
     public Following follow(GroupVersionResource resource, Observer observer) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 }

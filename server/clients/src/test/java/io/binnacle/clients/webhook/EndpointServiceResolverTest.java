@@ -82,6 +82,11 @@ class EndpointServiceResolverTest {
     public Following follow(GroupVersionResource resource, Observer observer) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public Following followBeforeResponse(GroupVersionResource resource, Observer observer) {
+      return follow(resource, observer);
+    }
   }
 
   @ParameterizedTest

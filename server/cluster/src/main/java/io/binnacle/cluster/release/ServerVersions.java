@@ -2,6 +2,7 @@ package io.binnacle.cluster.release;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.json.Json;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The Kubernetes version that each server of a store serves. A server registers its version before
+/// The Kubernetes version and the plugins of each server of a store. A server registers them before
 /// it serves an object. The entry outlives the server, because a server that seems to be down may
 /// only be cut off. Thread-safe.
 public final class ServerVersions {
@@ -32,20 +33,30 @@ public final class ServerVersions {
   private final StorageBackend storage;
   private final String self;
   private final KubernetesRelease served;
+  private final Map<String, PluginBuild> plugins;
   private volatile boolean isRegistered;
 
   /// A server's entry.
   ///
   /// @param store the ID of the store in which the server wrote it
-  private record Registration(String store, Optional<String> version, ObjectValue notes) {}
+  private record Registration(
+      String store,
+      Optional<String> version,
+      ObjectValue notes,
+      Optional<Map<String, PluginBuild>> plugins) {}
 
   /// A server of the store.
   ///
   /// @param version as `1.37`; empty if it has registered none
   /// @param isRunning false if it is down or unreachable
   /// @param notes what it has added with [#annotate]
+  /// @param plugins those in its plugin folder, by name
   public record Server(
-      String name, Optional<String> version, boolean isRunning, ObjectValue notes) {
+      String name,
+      Optional<String> version,
+      boolean isRunning,
+      ObjectValue notes,
+      Map<String, PluginBuild> plugins) {
     /// Whether it is known to serve this version, or else nothing.
     public boolean serves(KubernetesRelease release) {
       return version.equals(Optional.of(release.toString()));
@@ -54,7 +65,12 @@ public final class ServerVersions {
 
   /// @param self the name of this server
   /// @param served the version that this server serves
-  public ServerVersions(StorageBackend storage, String self, KubernetesRelease served) {
+  public ServerVersions(
+      StorageBackend storage,
+      String self,
+      KubernetesRelease served,
+      Map<String, PluginBuild> plugins) {
+    this.plugins = HashTables.copyOf(plugins);
     this.storage = storage;
     this.self = self;
     this.served = served;
@@ -87,7 +103,11 @@ public final class ServerVersions {
         !isRegistered
             && mayHaveOthers()
             && registered().stream()
-                .noneMatch(server -> server.name().equals(self) && server.serves(served));
+                .noneMatch(
+                    server ->
+                        server.name().equals(self)
+                            && server.serves(served)
+                            && server.plugins().equals(plugins));
     if (isNeeded) {
       annotate(ObjectValue.empty());
     }
@@ -97,7 +117,12 @@ public final class ServerVersions {
 
   /// Replaces the notes in this server's entry.
   public void annotate(ObjectValue notes) throws StorageException {
-    Registration entry = new Registration(storeId(), Optional.of(served.toString()), notes);
+    Registration entry =
+        new Registration(
+            storeId(),
+            Optional.of(served.toString()),
+            notes,
+            Optional.of(plugins).filter(some -> !some.isEmpty()));
     commit(new Change.Put(key(self), Bytes.wrap(Json.write(entry)), 0), Deadline.usual());
   }
 
@@ -130,12 +155,23 @@ public final class ServerVersions {
         (name, isRunning) -> {
           Optional<Server> known = Optional.ofNullable(registered.get(name));
           ObjectValue notes = known.map(Server::notes).orElse(ObjectValue.empty());
-          servers.put(name, new Server(name, known.flatMap(Server::version), isRunning, notes));
+          servers.put(
+              name,
+              new Server(
+                  name,
+                  known.flatMap(Server::version),
+                  isRunning,
+                  notes,
+                  known.map(Server::plugins).orElse(Map.of())));
         });
     servers.put(
         self,
         new Server(
-            self, Optional.of(served.toString()), /* isRunning= */ true, ObjectValue.empty()));
+            self,
+            Optional.of(served.toString()),
+            /* isRunning= */ true,
+            ObjectValue.empty(),
+            plugins));
     return List.copyOf(servers.values());
   }
 
@@ -169,7 +205,8 @@ public final class ServerVersions {
                 entry.key().utf8().substring(PREFIX.length()),
                 stored.version(),
                 /* isRunning= */ false,
-                stored.notes()));
+                stored.notes(),
+                stored.plugins().orElse(Map.of())));
       }
     }
     return servers;

@@ -2,7 +2,10 @@ package io.binnacle.cluster.join;
 
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
@@ -116,5 +119,57 @@ final class FakeSecrets implements ControllerClient {
   @Override
   public Following follow(GroupVersionResource resource, Observer observer) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Following followBeforeResponse(GroupVersionResource resource, Observer observer)
+      throws SpiException {
+    return follow(resource, observer);
+  }
+
+  @Override
+  public ObjectValue apply(
+      GroupVersionResource resource, String subresource, ObjectValue object, String fieldManager) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public ObjectValue create(
+      GroupVersionResource resource, ObjectKey key, String subresource, ObjectValue object) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public ObjectValue patch(
+      GroupVersionResource resource, ObjectKey key, String subresource, Patch patch) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public Optional<ObjectValue> fetch(
+      GroupVersionResource resource, ObjectKey key, String subresource) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public List<ObjectValue> fetchAll(
+      GroupVersionResource resource, String namespace, String labelSelector) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public ObjectValue fetchPath(List<String> segments, Map<String, String> parameters) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public void recordEvent(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
+    throw new UnsupportedOperationException("not needed by the test");
+  }
+
+  @Override
+  public void recordEvent(ActionEvent event) {
+    throw new UnsupportedOperationException("not needed by the test");
   }
 }

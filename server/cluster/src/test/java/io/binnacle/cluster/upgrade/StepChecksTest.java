@@ -32,7 +32,8 @@ class StepChecksTest {
             "b",
             Optional.of(version).filter(known -> !known.equals("-")),
             !state.equals("down"),
-            ObjectValue.empty());
+            ObjectValue.empty(),
+            Map.of());
     RestartPreflight readiness =
         new RestartPreflight(
             Optional.of("--feature-gates: unknown gate").filter(_ -> state.equals("misfit")),

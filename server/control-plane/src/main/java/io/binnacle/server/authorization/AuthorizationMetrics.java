@@ -62,6 +62,11 @@ public final class AuthorizationMetrics {
     }
 
     @Override
+    public boolean failsClosed() {
+      return authorizer.failsClosed();
+    }
+
+    @Override
     public RuleSet rulesFor(UserInfo user, String namespace) throws SpiException {
       return authorizer.rulesFor(user, namespace);
     }

@@ -35,6 +35,11 @@ final class NamedAuthorizer implements Authorizer {
   }
 
   @Override
+  public boolean failsClosed() {
+    return authorizer.failsClosed();
+  }
+
+  @Override
   public RuleSet rulesFor(UserInfo user, String namespace) throws SpiException {
     return authorizer.rulesFor(user, namespace);
   }

@@ -1,36 +1,24 @@
 package io.binnacle.server.bootstrap;
 
-import io.binnacle.apimachinery.features.OptionalApis;
-import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.apis.apiextensions.PluginConversion;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.ControllerManager;
 import io.binnacle.controllermanager.EnabledController;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
-import io.binnacle.kernel.resource.ResourceDefinition;
-import io.binnacle.server.extension.ControllerServices;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.options.ControllerOptions;
-import io.binnacle.server.storage.DormantResources;
 import io.binnacle.server.storage.OpenStore;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -44,8 +32,11 @@ final class ControllerManagerFactory {
 
   private final Extensions extensions;
   private final Supplier<ResourceCatalog> catalog;
+  private final ControllerCreator creator;
 
-  ControllerManagerFactory(Extensions extensions, Supplier<ResourceCatalog> catalog) {
+  ControllerManagerFactory(
+      Extensions extensions, Supplier<ResourceCatalog> catalog, ControllerCreator creator) {
+    this.creator = creator;
     this.extensions = extensions;
     this.catalog = catalog;
   }
@@ -57,8 +48,7 @@ final class ControllerManagerFactory {
   Optional<ControllerManager> create(
       OpenStore storage, ControllerDependencies dependencies, String identity) throws SpiException {
     List<EnabledController> controllers =
-        enabledControllers(
-            storage.controllers(), dependencies.clients(), storage.leadership().versions());
+        enabledControllers(storage.controllers(), storage.leadership().versions());
     return controllers.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -71,8 +61,7 @@ final class ControllerManagerFactory {
   }
 
   private List<EnabledController> enabledControllers(
-      List<ExtensionChoice> choices, ControllerDependencies.Clients clients, ServerVersions servers)
-      throws SpiException {
+      List<ExtensionChoice> choices, ServerVersions servers) throws SpiException {
     List<EnabledController> controllers = new ArrayList<>();
     for (ExtensionChoice choice : choices) {
       if (extensions.plugins().factory(ExtensionPoint.CONTROLLERS, choice)
@@ -82,8 +71,6 @@ final class ControllerManagerFactory {
             new EnabledController(
                 choice.name(),
                 factory.leaseName(),
-                factory.user(),
-                factory.fieldManager(),
                 factory.eventComponent(),
                 factory.mayStandBy() && !createsSchedulerPlugins(choice),
                 resource ->
@@ -92,14 +79,10 @@ final class ControllerManagerFactory {
                 ControllerOptions.PAUSED_BETWEEN_VERSIONS.contains(choice.name())
                     ? pauseBetweenVersions(choice.name(), servers)
                     : () -> false,
-                (informers, fence) ->
-                    extensions.createController(
-                        choice,
-                        new ControllerServices(
-                            informers, this::resources, Optional.of(clients.asServer(fence)))),
+                (informers, fence) -> creator.create(choice, factory, informers, fence),
                 // Built-in controllers watch optional APIs on purpose.
-                extensions.plugins().isBuiltIn(ExtensionPoint.CONTROLLERS, choice)
-                    ? (_, _) -> {}
+                extensions.plugins().pluginOf(ExtensionPoint.CONTROLLERS, choice).isBuiltIn()
+                    ? _ -> {}
                     : new UnservedResourceWarning(choice.name(), catalog)::log));
       }
     }
@@ -147,48 +130,5 @@ final class ControllerManagerFactory {
         .find(resource)
         .filter(found -> current.enabled().equivalents(found).isEmpty())
         .isPresent();
-  }
-
-  /// Returns each resource whose objects can be listed and watched, in the version that clients
-  /// prefer. A hidden one follows only if clients know neither its name nor its kind.
-  private List<ApiResource> resources() {
-    ResourceCatalog current = catalog.get();
-    Map<String, ApiResource> resources = new LinkedHashMap<>();
-    Set<String> kinds = new HashSet<>();
-    for (ServedResource served : storedByPreference(current.enabled())) {
-      kinds.add(served.definition().kind().qualifiedKind());
-      resources.putIfAbsent(
-          served.definition().address().qualifiedResource(), describe(served, current));
-    }
-    for (ServedResource hidden : storedByPreference(current)) {
-      if (!kinds.contains(hidden.definition().kind().qualifiedKind())) {
-        resources.putIfAbsent(
-            hidden.definition().address().qualifiedResource(), describe(hidden, current));
-      }
-    }
-    return List.copyOf(resources.values());
-  }
-
-  private static List<ServedResource> storedByPreference(ResourceCatalog catalog) {
-    List<ServedResource> all = new ArrayList<>();
-    catalog
-        .groups()
-        .forEach(
-            (group, versions) ->
-                versions.forEach(version -> all.addAll(catalog.of(group, version))));
-    all.removeIf(served -> !served.definition().isStored());
-    all.sort(PluginConversion.NEEDED_LAST);
-    return all;
-  }
-
-  private static ApiResource describe(ServedResource served, ResourceCatalog catalog) {
-    ResourceDefinition definition = served.definition();
-    return new ApiResource(
-        definition.address(),
-        definition.kind().kind(),
-        definition.namespaced(),
-        DormantResources.isDormant(catalog, definition.address())
-            ? OptionalApis.DORMANT_VERBS
-            : HashTables.setOf(served.discoveryVerbs()));
   }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.server.bootstrap;
 
-import io.binnacle.controllermanager.ControllerDependencies;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -8,14 +7,11 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.request.RequestComponents;
 import io.binnacle.spi.ObjectReader;
-import io.binnacle.spi.controller.ControllerClient;
-import io.binnacle.spi.model.UserInfo;
-import io.binnacle.threads.WorkPriority;
 import java.util.function.Function;
 
 /// Creates the clients of controllers. Their writes are fenced on whichever thread a controller
 /// uses them. Thread-safe.
-final class FencedClients implements ControllerDependencies.Clients {
+final class FencedClients {
   private static final String CONTROLLER_MANAGER = "kube-controller-manager";
 
   private final ObjectReader objects;
@@ -26,19 +22,7 @@ final class FencedClients implements ControllerDependencies.Clients {
     this.components = components;
   }
 
-  @Override
-  public ControllerClient asUser(UserInfo user, String fieldManager, WriteFence fence) {
-    return client(
-        fieldManager,
-        fence,
-        request -> {
-          WorkPriority.current().giveWay();
-          return components.pipeline().handleForController(user, request);
-        });
-  }
-
-  @Override
-  public LoopbackClient asServer(WriteFence fence) {
+  LoopbackClient asServer(WriteFence fence) {
     return client(RawRequest.SERVER_USER_AGENT, fence, components::handleAsServer);
   }
 

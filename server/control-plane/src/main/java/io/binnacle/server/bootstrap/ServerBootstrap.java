@@ -14,6 +14,7 @@ import io.binnacle.controllermanager.ServerControllerRunner;
 import io.binnacle.controllermanager.fence.WriteFence;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.manifests.plugin.PluginObjects;
 import io.binnacle.memory.MemoryBudget;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.LeaderTasks;
@@ -118,9 +119,11 @@ public final class ServerBootstrap {
             new ServerAddresses(
                 storage.leadership().identity().name(), runtime.names().certificateNames()));
       }
-      for (BootstrapObjects wanted : extensions.bootstrapObjects()) {
-        progress.enter("creating the objects of plugins");
-        reconciler.reconcile(new WithoutKinds(wanted, storedKinds));
+      for (Extensions.NeededObjects needed : extensions.neededObjects()) {
+        if (needed.plugin().isBuiltIn()) {
+          progress.enter("creating the objects of plugins");
+          reconciler.reconcile(new WithoutKinds(needed.objects(), storedKinds));
+        }
       }
       hooks.markFinished(PostStartHook.ROLES);
     }
@@ -200,19 +203,44 @@ public final class ServerBootstrap {
         .start(leader, api.objects(), components::handleAsServer, leaderReconciler, runtime.time());
   }
 
+  /// Applies the objects of the plugins in the folder, as far as the other servers allow it yet.
+  /// Needs the server's own controllers, which serve CRDs.
+  public PluginObjects installPlugins() throws SpiException, InterruptedException {
+    PluginObjects objects =
+        new PluginObjects(
+            extensions.plugins().plugins(),
+            new PluginObjects.Cluster(
+                api::enabledCatalog,
+                api.objects(),
+                components::handleAsServer,
+                storage.leadership().versions()));
+    for (Extensions.NeededObjects needed : extensions.neededObjects()) {
+      if (!needed.plugin().isBuiltIn()) {
+        objects.add(needed.plugin(), needed.objects());
+      }
+    }
+    objects.start();
+    if (objects.hasPlugins()) {
+      runtime.background().start("plugin-objects", objects::run);
+    }
+    return objects;
+  }
+
   /// Returns the manager of the plugins' controllers, not started yet; empty if none runs.
-  public Optional<ControllerManager> createControllerManager() throws SpiException {
+  public Optional<ControllerManager> createControllerManager(PluginObjects pluginObjects)
+      throws SpiException {
     ControllerDependencies dependencies =
         new ControllerDependencies(
             api.client(),
-            new FencedClients(api.objects(), components),
             api.objects()::followWhenServed,
             api.objects()::flush,
-            (wanted, fence) -> fencedReconciler(fence).reconcile(wanted),
             runtime.featureMetrics().workQueues(),
             MemoryBudget.ofProcess().withOwnClients(),
             runtime.time());
-    return new ControllerManagerFactory(extensions, api.catalog())
+    return new ControllerManagerFactory(
+            extensions,
+            api.catalog(),
+            new ControllerCreator(extensions, api, components, pluginObjects))
         .create(
             storage,
             dependencies,

@@ -2,10 +2,7 @@ package io.binnacle.server.bootstrap;
 
 import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.kernel.catalog.ResourceCatalog;
-import io.binnacle.spi.BootstrapObjects;
-import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.model.GroupVersionResource;
-import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +24,9 @@ final class UnservedResourceWarning {
     this.catalog = catalog;
   }
 
-  void log(Controller controller, List<GroupVersionResource> watched) {
+  void log(List<GroupVersionResource> watched) {
     List<GroupVersionResource> known = new ArrayList<>();
     catalog.get().allServed().forEach(served -> known.add(served.definition().address()));
-    // The controller's own CRDs exist by now, but may not be established yet.
-    if (controller instanceof BootstrapObjects objects) {
-      objects.bootstrapObjects().stream()
-          .filter(object -> object.hasTextAt("CustomResourceDefinition", "kind"))
-          .forEach(crd -> known.addAll(resourcesOf(crd)));
-    }
     for (GroupVersionResource resource : watched) {
       if (!known.contains(resource)) {
         LoggingEventBuilder entry =
@@ -50,17 +41,6 @@ final class UnservedResourceWarning {
                     + " CRD");
       }
     }
-  }
-
-  private static List<GroupVersionResource> resourcesOf(ObjectValue crd) {
-    return crd.objects("spec", "versions").stream()
-        .map(
-            version ->
-                new GroupVersionResource(
-                    crd.text("spec", "group").orElse(""),
-                    version.text("name").orElse(""),
-                    crd.text("spec", "names", "plural").orElse("")))
-        .toList();
   }
 
   /// Prefers a similar name in the same group to one in another group.

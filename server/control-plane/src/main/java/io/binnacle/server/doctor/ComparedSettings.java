@@ -9,7 +9,9 @@ import io.binnacle.encryption.Encryption;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.LoadedPlugin;
+import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.options.ServerOptions;
+import io.binnacle.spi.NoConfig;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashMap;
@@ -31,7 +33,7 @@ final class ComparedSettings {
 
   static SharedSettings of(
       EffectiveExtensions extensions,
-      List<LoadedPlugin> plugins,
+      PluginRegistry plugins,
       Encryption encryption,
       Map<String, List<String>> keyFingerprints) {
     ComparedSettings settings = new ComparedSettings(extensions.options());
@@ -45,12 +47,20 @@ final class ComparedSettings {
     return settings.build();
   }
 
-  private void addCommon(List<LoadedPlugin> plugins) {
+  private void addCommon(PluginRegistry plugins) {
+    ObjectValue shared = plugins.sections().byPlugin();
+    for (LoadedPlugin plugin : plugins.plugins()) {
+      if (plugin.configType() != NoConfig.class) {
+        sections.put(
+            "the configuration of " + ExtensionPoint.PLUGINS.key() + "." + plugin.name(),
+            shared.object(plugin.name()).orElse(ObjectValue.empty()));
+      }
+    }
     put(SharedSettings.VERSION, ThisRelease.version());
     putAll(
         SharedSettings.PLUGINS,
-        plugins.stream()
-            .filter(plugin -> !plugin.source().equals(LoadedPlugin.BUILT_IN))
+        plugins.plugins().stream()
+            .filter(plugin -> !plugin.isBuiltIn())
             .map(plugin -> plugin.name() + " " + plugin.version())
             .toList());
     // Only the leader makes backups, so they stop while a server without them leads.

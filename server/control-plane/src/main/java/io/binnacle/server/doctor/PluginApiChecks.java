@@ -4,24 +4,31 @@ import io.binnacle.cluster.doctor.Check;
 import io.binnacle.cluster.doctor.Finding;
 import io.binnacle.customresources.plugin.PluginApis;
 import io.binnacle.customresources.plugin.PluginApis.Mismatch;
+import io.binnacle.manifests.plugin.PluginObjects;
 import io.binnacle.spi.api.CrdConversion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Finds the CRDs that do not fit the API extensions of this server. Thread-safe.
+/// Finds the objects that do not fit the plugins of this server. Thread-safe.
 public final class PluginApiChecks {
   private final Supplier<Optional<PluginApis>> apis;
+  private final Supplier<Optional<PluginObjects>> objects;
 
   /// @param apis returns empty while the objects are not loaded
-  public PluginApiChecks(Supplier<Optional<PluginApis>> apis) {
+  public PluginApiChecks(
+      Supplier<Optional<PluginApis>> apis, Supplier<Optional<PluginObjects>> objects) {
+    this.objects = objects;
     this.apis = apis;
   }
 
   List<Finding> findings() {
-    return apis.get().map(PluginApis::mismatches).orElse(Set.of()).stream()
-        .map(PluginApiChecks::finding)
+    return Stream.concat(
+            apis.get().map(PluginApis::mismatches).orElse(Set.of()).stream()
+                .map(PluginApiChecks::finding),
+            objects.get().map(PluginObjects::findings).orElse(List.of()).stream())
         .toList();
   }
 

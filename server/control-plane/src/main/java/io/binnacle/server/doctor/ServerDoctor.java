@@ -131,10 +131,7 @@ public final class ServerDoctor implements LocalServer {
   @Override
   public SharedSettings settings() {
     return extensions
-        .map(
-            known ->
-                ComparedSettings.of(
-                    known, plugins.plugins(), encryption.get(), keys.fingerprints()))
+        .map(known -> ComparedSettings.of(known, plugins, encryption.get(), keys.fingerprints()))
         .orElse(SharedSettings.UNKNOWN);
   }
 

@@ -1,10 +1,13 @@
 package io.binnacle.server.extension;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -19,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /// Checks the configuration of controllers, which are otherwise created only after startup.
 public final class ControllerChecks {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerChecks.class);
-  private static final ControllerServices NOT_RUNNING =
-      new ControllerServices(_ -> new EmptyInformer(), List::of, Optional.empty());
+  private static final Function<GroupVersionResource, Informer> NOT_RUNNING =
+      _ -> new EmptyInformer();
 
   private final ControllerOptions options;
   private final Extensions extensions;
@@ -72,7 +75,7 @@ public final class ControllerChecks {
       }
       notes.addAll(report.notes());
       try {
-        extensions.createController(choice, NOT_RUNNING);
+        extensions.tryController(choice, NOT_RUNNING);
       } catch (SpiException e) {
         // Controllers default to the server's own keys, which the first startup creates.
         if (!String.valueOf(e.getMessage()).contains(serverKeys.toString())) {
@@ -83,8 +86,17 @@ public final class ControllerChecks {
     return List.copyOf(notes);
   }
 
-  private List<ExtensionChoice> configured() {
-    return options.enabled().stream().filter(choice -> !choice.section().isEmpty()).toList();
+  private List<ExtensionChoice> configured() throws SpiException {
+    List<ExtensionChoice> configured = new ArrayList<>();
+    for (ExtensionChoice choice : options.enabled()) {
+      LoadedPlugin plugin = extensions.plugins().pluginOf(ExtensionPoint.CONTROLLERS, choice);
+      if (!choice.section().isEmpty()
+          || plugin.shares(
+              extensions.plugins().factory(ExtensionPoint.CONTROLLERS, choice).configType())) {
+        configured.add(choice);
+      }
+    }
+    return configured;
   }
 
   /// The informer of a controller that never runs.

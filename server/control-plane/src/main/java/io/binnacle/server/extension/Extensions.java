@@ -1,23 +1,25 @@
 package io.binnacle.server.extension;
 
-import io.binnacle.admissionpolicy.CompiledMatchConditions;
 import io.binnacle.apis.token.TokenSigner;
-import io.binnacle.clients.http.CertificateObserver;
-import io.binnacle.clients.webhook.AdmissionWebhookClient;
-import io.binnacle.clients.webhook.EndpointServiceResolver;
 import io.binnacle.clients.webhook.WebhookClient;
-import io.binnacle.clients.webhook.WebhookUsers;
 import io.binnacle.cluster.release.ThisRelease;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.customresources.plugin.ApiDeclarations;
 import io.binnacle.customresources.plugin.NamedApi;
+import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.admission.AdmissionChain;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.request.RequestPipeline;
 import io.binnacle.kinds.localprocess.LocalProcessObserver;
+import io.binnacle.server.extension.ServerPluginContext.Access;
+import io.binnacle.server.extension.ServerPluginContext.Identity;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.BootstrapObjects;
 import io.binnacle.spi.Entrance;
@@ -25,35 +27,32 @@ import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.Lifecycle;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
+import io.binnacle.spi.SharedService;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.admission.AdmissionPlugin;
 import io.binnacle.spi.api.ApiExtension;
 import io.binnacle.spi.api.ApiFactory;
-import io.binnacle.spi.authentication.TokenTrust;
-import io.binnacle.spi.authorization.Authorizer;
-import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Controller;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.KubeletHost;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerSettings;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Creates and starts the configured extensions, and closes them in reverse order.
@@ -67,21 +66,23 @@ public final class Extensions implements AutoCloseable {
   private final PluginRegistry plugins;
   private final ServerRuntime runtime;
   private final PluginFailureLog pluginFailures;
-  private final ControllerClient client;
-  private final Supplier<TokenTrust> tokenTrust;
-  private final Optional<TokenSigner> signer;
+  private final ServerServices services;
+  private final SharedServices shared;
   private final Optional<PeerNetwork> peers;
   private final Deque<Lifecycle> started = new ArrayDeque<>();
-  private final List<BootstrapObjects> bootstrapProviders = new ArrayList<>();
-
-  /// The CAs of client certificates that only some extensions accept.
-  private final List<Supplier<List<X509Certificate>>> otherCas = new CopyOnWriteArrayList<>();
+  private final List<NeededObjects> neededObjects = new ArrayList<>();
 
   /// The newest instance of each controller that serves a kubelet API, by name.
   private final Map<String, KubeletHost> kubeletHosts = new ConcurrentHashMap<>();
 
-  /// The file watches of the newest instance of each controller, by name.
-  private final Map<String, List<Supplier<?>>> controllerWatches = new ConcurrentHashMap<>();
+  /// The scope of the newest instance of each controller, by name.
+  private final Map<String, InstanceScope> controllerScopes = new ConcurrentHashMap<>();
+
+  /// The objects that a started extension needs.
+  public record NeededObjects(LoadedPlugin plugin, BootstrapObjects objects) {}
+
+  /// A controller, and what must end with it.
+  public record ScopedController(Controller controller, InstanceScope scope) {}
 
   /// @param signer has the keys of service account tokens; empty for a server that never starts
   /// @param peers the network for the store's connections to other members
@@ -89,21 +90,15 @@ public final class Extensions implements AutoCloseable {
       ServerOptions options,
       PluginRegistry plugins,
       ServerRuntime runtime,
-      ControllerClient client,
+      LoopbackApi api,
       Optional<TokenSigner> signer,
       Optional<PeerNetwork> peers) {
     this.options = options;
     this.plugins = plugins;
     this.runtime = runtime;
     this.pluginFailures = new PluginFailureLog(runtime.metrics().meters("plugin"), runtime.time());
-    this.client = client;
-    this.tokenTrust =
-        () ->
-            new TokenTrust(
-                options.tokens().issuers(),
-                options.tokens().audiences(),
-                signer.map(TokenSigner::acceptedKeys).orElse(List.of()));
-    this.signer = signer;
+    this.services = new ServerServices(options, runtime, api, signer);
+    this.shared = new SharedServices(plugins, /* starts= */ signer.isPresent());
     this.peers = peers;
   }
 
@@ -112,58 +107,46 @@ public final class Extensions implements AutoCloseable {
     return plugins;
   }
 
-  /// Creates an extension without starting it.
-  public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
-    return plugins.create(
-        point, choice, context(point, choice, Optional.empty(), Optional.empty()), pluginFailures);
+  /// Gives the extensions the parts that are made of extensions.
+  public void connect(AuthorizationChain authorization, RequestPipeline pipeline) {
+    services.connect(authorization, pipeline);
   }
 
-  /// Creates an admission plugin without starting it.
-  ///
-  /// @param authorizer checks the permissions of users for the plugin
-  public AdmissionPlugin createAdmission(ExtensionChoice choice, Authorizer authorizer)
-      throws SpiException {
-    ExtensionPoint<AdmissionPlugin> point = ExtensionPoint.ADMISSION;
-    Optional<AdmissionServices> services = Optional.of(admissionServices(authorizer));
-    return plugins.create(
-        point, choice, context(point, choice, services, Optional.empty()), pluginFailures);
+  /// Creates an extension without starting it.
+  public <T> T create(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
+    ServerPluginContext context = context(point, choice, serverAccess());
+    return point.equals(ExtensionPoint.STORAGE)
+        ? point.type().cast(plugins.createStore(choice, context, pluginFailures))
+        : plugins.create(point, choice, context, pluginFailures);
   }
 
   /// Creates the API extensions without starting them, and validates what they declare.
   public void checkApis() throws SpiException {
     List<NamedApi> apis = new ArrayList<>();
     for (ExtensionChoice choice : options.resources().apis()) {
-      apis.add(named(choice, createApi(choice, _ -> Decision.noOpinion())));
+      apis.add(named(choice, create(ExtensionPoint.APIS, choice)));
     }
     ApiDeclarations.of(apis, options.kubernetes().completeCatalog());
   }
 
   /// Starts the API extensions that a server with these controllers serves.
-  public ApiDeclarations startApis(List<ExtensionChoice> controllers, Authorizer authorizer)
-      throws SpiException {
+  public ApiDeclarations startApis(List<ExtensionChoice> controllers) throws SpiException {
     List<String> enabled = controllers.stream().map(ExtensionChoice::name).toList();
-    List<ApiExtension> created = new ArrayList<>();
+    Map<ExtensionChoice, ApiExtension> created = new LinkedHashMap<>();
     List<NamedApi> apis = new ArrayList<>();
     for (ExtensionChoice choice : options.resources().apis()) {
       if (plugins.factory(ExtensionPoint.APIS, choice) instanceof ApiFactory<?> factory
           && factory.requiredController().map(enabled::contains).orElse(true)) {
-        created.add(createApi(choice, authorizer));
-        apis.add(named(choice, created.getLast()));
+        ApiExtension extension = create(ExtensionPoint.APIS, choice);
+        created.put(choice, extension);
+        apis.add(named(choice, extension));
       }
     }
     ApiDeclarations declared = ApiDeclarations.of(apis, options.kubernetes().completeCatalog());
-    for (ApiExtension extension : created) {
-      start(extension);
+    for (Map.Entry<ExtensionChoice, ApiExtension> each : created.entrySet()) {
+      start(plugins.pluginOf(ExtensionPoint.APIS, each.getKey()), each.getValue());
     }
     return declared;
-  }
-
-  private ApiExtension createApi(ExtensionChoice choice, Authorizer authorizer)
-      throws SpiException {
-    ExtensionPoint<ApiExtension> point = ExtensionPoint.APIS;
-    Optional<AdmissionServices> services = Optional.of(admissionServices(authorizer));
-    return plugins.create(
-        point, choice, context(point, choice, services, Optional.empty()), pluginFailures);
   }
 
   private NamedApi named(ExtensionChoice choice, ApiExtension extension) throws SpiException {
@@ -171,7 +154,8 @@ public final class Extensions implements AutoCloseable {
       return new NamedApi(
           choice.name(),
           extension.handlers(),
-          plugins.failureReporter(ExtensionPoint.APIS, choice, pluginFailures));
+          plugins.failureReporter(ExtensionPoint.APIS, choice, pluginFailures),
+          user -> services.clientAs(user, choice.name()));
     } catch (RuntimeException e) {
       throw SpiException.misconfigured(
           "the API extension \"" + choice.name() + "\" cannot list its handlers: " + e);
@@ -179,21 +163,36 @@ public final class Extensions implements AutoCloseable {
   }
 
   /// Creates a controller without starting it. The controller manager starts and closes it.
-  public Controller createController(ExtensionChoice choice, ControllerServices services)
+  ///
+  /// @param client becomes that of its context
+  public ScopedController createController(
+      ExtensionChoice choice,
+      Function<GroupVersionResource, Informer> informers,
+      LoopbackClient client)
       throws SpiException {
-    Controller controller =
-        plugins.create(
-            ExtensionPoint.CONTROLLERS,
-            choice,
-            context(ExtensionPoint.CONTROLLERS, choice, Optional.empty(), Optional.of(services)),
-            pluginFailures);
+    InstanceScope scope = new InstanceScope();
+    // The previous instance may be stuck in its `close`, and must not keep the names of the meters.
+    Optional.ofNullable(controllerScopes.put(choice.name(), scope)).ifPresent(InstanceScope::close);
+    Access access = new Access(client.recordingWith(services.events()), informers, scope);
+    Controller controller;
+    try {
+      controller =
+          plugins.create(
+              ExtensionPoint.CONTROLLERS,
+              choice,
+              context(ExtensionPoint.CONTROLLERS, choice, access),
+              pluginFailures);
+    } catch (SpiException | RuntimeException e) {
+      scope.close();
+      throw e;
+    }
     if (controller instanceof KubeletHost host) {
       kubeletHosts.put(choice.name(), host);
     }
     if (controller instanceof LocalProcessObserver observer) {
       observer.observe(runtime.localProcesses());
     }
-    return controller;
+    return new ScopedController(controller, scope);
   }
 
   /// Whether a controller of this server listens at an address as a kubelet. Thread-safe.
@@ -202,11 +201,19 @@ public final class Extensions implements AutoCloseable {
   }
 
   /// Lets the factory of a controller check its configuration.
-  ConfigurationReport checkController(ExtensionChoice choice, ControllerServices services)
+  ConfigurationReport checkController(
+      ExtensionChoice choice, Function<GroupVersionResource, Informer> informers)
       throws SpiException {
-    return plugins.checkController(
-        choice,
-        context(ExtensionPoint.CONTROLLERS, choice, Optional.empty(), Optional.of(services)));
+    try (InstanceScope scope = new InstanceScope()) {
+      Access access = new Access(services.api().client(), informers, scope);
+      return plugins.checkController(choice, context(ExtensionPoint.CONTROLLERS, choice, access));
+    }
+  }
+
+  /// Creates a controller only to see whether that works.
+  void tryController(ExtensionChoice choice, Function<GroupVersionResource, Informer> informers)
+      throws SpiException {
+    createController(choice, informers, services.api().client()).scope().close();
   }
 
   /// Starts the store, which is closed last, after all extensions that use it.
@@ -244,7 +251,7 @@ public final class Extensions implements AutoCloseable {
         ErrorKind.CALLER, "--join: the store \"" + options.storage().name() + "\" " + why);
   }
 
-  private void start(Object extension) throws SpiException {
+  private void start(LoadedPlugin plugin, Object extension) throws SpiException {
     if (extension instanceof Lifecycle lifecycle) {
       synchronized (started) {
         started.push(lifecycle);
@@ -252,13 +259,13 @@ public final class Extensions implements AutoCloseable {
       lifecycle.start();
     }
     if (extension instanceof BootstrapObjects provider) {
-      bootstrapProviders.add(provider);
+      neededObjects.add(new NeededObjects(plugin, provider));
     }
   }
 
   public <T> T start(ExtensionPoint<T> point, ExtensionChoice choice) throws SpiException {
     T extension = create(point, choice);
-    start(extension);
+    start(plugins.pluginOf(point, choice), extension);
     return extension;
   }
 
@@ -272,18 +279,14 @@ public final class Extensions implements AutoCloseable {
   }
 
   /// Starts the admission plugins.
-  ///
-  /// @param authorization the authorizer for the plugins
-  public List<AdmissionChain.OrderedPlugin> startAdmission(Authorizer authorization)
-      throws SpiException {
+  public List<AdmissionChain.OrderedPlugin> startAdmission() throws SpiException {
     List<AdmissionChain.OrderedPlugin> orderedPlugins = new ArrayList<>();
     for (ExtensionChoice choice : options.admission()) {
       int order =
           plugins.factory(ExtensionPoint.ADMISSION, choice) instanceof AdmissionFactory<?> factory
               ? factory.order()
               : Integer.MAX_VALUE;
-      AdmissionPlugin plugin = createAdmission(choice, authorization);
-      start(plugin);
+      AdmissionPlugin plugin = start(ExtensionPoint.ADMISSION, choice);
       orderedPlugins.add(new AdmissionChain.OrderedPlugin(choice.name(), order, plugin));
     }
     return orderedPlugins;
@@ -293,117 +296,70 @@ public final class Extensions implements AutoCloseable {
   ///
   /// @param own the CAs whose certificates the server itself accepts
   public List<X509Certificate> clientCas(List<X509Certificate> own) {
-    return Stream.concat(own.stream(), otherCas.stream().flatMap(others -> others.get().stream()))
+    return Stream.concat(
+            own.stream(), services.otherCas().stream().flatMap(others -> others.get().stream()))
         .toList();
   }
 
   /// Returns the extensions that need objects in the API, such as RBAC roles.
-  public List<BootstrapObjects> bootstrapObjects() {
-    return List.copyOf(bootstrapProviders);
+  public List<NeededObjects> neededObjects() {
+    return List.copyOf(neededObjects);
   }
 
   /// Whether an extension needs RBAC objects.
   public boolean needRoles() {
-    return bootstrapProviders.stream()
-        .flatMap(provider -> provider.bootstrapObjects().stream())
+    return neededObjects.stream()
+        .flatMap(needed -> needed.objects().bootstrapObjects().stream())
         .anyMatch(object -> object.text("apiVersion").orElse("").startsWith(RBAC));
   }
 
-  private ExtensionContext context(
-      ExtensionPoint<?> point,
-      ExtensionChoice choice,
-      Optional<AdmissionServices> admission,
-      Optional<ControllerServices> controllers) {
-    boolean storage = point.equals(ExtensionPoint.STORAGE);
-    Path directory =
-        storage
-            ? options.dataDirectory().resolve("store")
-            : options
-                .dataDirectory()
-                .resolve("plugins")
-                .resolve(point.key())
-                .resolve(choice.name());
-    boolean replacesController =
-        point.equals(ExtensionPoint.CONTROLLERS)
-            && controllers.flatMap(ControllerServices::client).isPresent();
-    return new ExtensionContext(
-        choice.name(),
-        directory,
-        runtime,
-        runtime.random(),
-        runtime.metrics().meters(point.key() + "_" + choice.name()),
-        runtime.metrics().kubernetesMeters(),
-        options.features(),
-        controllers.flatMap(ControllerServices::client).orElse(client),
-        admission,
-        controllers,
-        controllers.map(this::schedulerPlugins),
-        controllers.map(_ -> options.pkiDirectory()),
-        tokenTrust,
-        id -> signer.map(keys -> keys.keysWithExternalId(id)).orElse(List.of()),
-        storage ? peers : Optional.empty(),
-        otherCas::add,
-        replacesController ? replaceWatches(choice.name()) : _ -> {});
+  private Access serverAccess() {
+    return new Access(
+        services.api().client().recordingWith(services.events()),
+        services.informers()::get,
+        new InstanceScope());
   }
 
-  /// Ends the file watches of a controller's previous instance, which would keep that instance and
-  /// its informers in memory.
-  ///
-  /// @return collects the watches of the new instance
-  private Consumer<Supplier<?>> replaceWatches(String controller) {
-    List<Supplier<?>> watches = new CopyOnWriteArrayList<>();
-    List<Supplier<?>> previous = controllerWatches.put(controller, watches);
-    if (previous != null) {
-      previous.forEach(runtime.fileWatcher()::unwatch);
-    }
-    return watches::add;
+  private ServerPluginContext context(
+      ExtensionPoint<?> point, ExtensionChoice choice, Access access) throws SpiException {
+    return context(new Identity(plugins.pluginOf(point, choice), point, choice.name()), access);
   }
 
-  private SchedulerPluginRegistry schedulerPlugins(ControllerServices services) {
+  private ServerPluginContext context(Identity identity, Access access) {
+    return new ServerPluginContext(identity, access, services, this);
+  }
+
+  <S> S service(LoadedPlugin plugin, SharedService<?, S> service) throws SpiException {
+    return shared.get(
+        plugin,
+        service,
+        () -> context(new Identity(plugin, ExtensionPoint.PLUGINS, plugin.name()), serverAccess()));
+  }
+
+  Optional<PeerNetwork> peers() {
+    return peers;
+  }
+
+  SchedulerPluginRegistry schedulerPlugins(Access access) {
     return new InstalledSchedulerPlugins(
         plugins,
         pluginFailures,
-        choice ->
-            context(ExtensionPoint.SCHEDULING, choice, Optional.empty(), Optional.of(services)));
+        (plugin, name) -> context(new Identity(plugin, ExtensionPoint.SCHEDULING, name), access));
   }
 
-  private AdmissionServices admissionServices(Authorizer authorization) {
-    return new AdmissionServices(
-        authorization,
-        kubeconfig -> runtime.environment().webhooks().apply(webhookClient(kubeconfig)),
-        webhook ->
-            new CompiledMatchConditions(options.features().version(), webhook, authorization),
-        options.kubernetes().completeCatalog());
-  }
-
-  private AdmissionWebhookClient webhookClient(Optional<Path> kubeconfig) throws SpiException {
-    WebhookUsers users =
-        kubeconfig.isPresent() ? WebhookUsers.read(kubeconfig.get()) : WebhookUsers.none();
-    return new AdmissionWebhookClient(
-        webhookClient(client, users, runtime.webhookCertificateDefects()));
-  }
-
-  /// @param services has the Services and endpoints of the webhooks
-  public WebhookClient conversionWebhookClient(ObjectReader services) {
-    return webhookClient(
-        services,
-        WebhookUsers.none(),
-        WebhookAnnotations.never(runtime.webhookCertificateDefects()));
-  }
-
-  private WebhookClient webhookClient(
-      ObjectReader services, WebhookUsers users, CertificateObserver certificates) {
-    EndpointServiceResolver resolver =
-        new EndpointServiceResolver(
-            services, runtime.localProcesses(), runtime.random(), runtime.egress().cluster());
-    return new WebhookClient(resolver, users, certificates)
-        .in(options.features())
-        .callingUrlsThrough(runtime.egress().controlPlane());
+  /// @param objects has the Services and endpoints of the webhooks
+  public WebhookClient conversionWebhookClient(ObjectReader objects) {
+    return services.conversionWebhookClient(objects);
   }
 
   @Override
   public void close() {
+    services.close();
     synchronized (started) {
+      while (!started.isEmpty() && !(started.peek() instanceof StorageBackend)) {
+        started.pop().close();
+      }
+      shared.close();
       while (!started.isEmpty()) {
         started.pop().close();
       }

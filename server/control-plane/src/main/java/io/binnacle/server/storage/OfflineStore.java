@@ -1,23 +1,22 @@
 package io.binnacle.server.storage;
 
-import io.binnacle.apimachinery.features.KubernetesRelease;
-import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.FileErrors;
+import io.binnacle.files.TextFile;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.PluginFailureLog;
 import io.binnacle.kernel.plugin.PluginRegistry;
-import io.binnacle.kernel.registry.CachedObjectReader;
-import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.server.extension.UnstartedPeerNetwork;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.spi.ErrorKind;
+import io.binnacle.spi.FileLoader;
+import io.binnacle.spi.MemoryAccounting;
 import io.binnacle.spi.Meters;
-import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.Ticker;
+import io.binnacle.spi.Workload;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.LastGoodState;
@@ -29,6 +28,7 @@ import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.storage.StoreContext;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.tls.PeerSettings;
 import java.io.IOException;
@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -51,9 +52,7 @@ public final class OfflineStore implements AutoCloseable {
   private static final String DIRECTORY = "store";
 
   private final Metrics metrics = new Metrics();
-  private final CachedObjectReader objects =
-      new CachedObjectReader(
-          () -> BuiltInApis.of(KubernetesRelease.LATEST.defaults()).catalog(), ServerTime.system());
+
   private final AtomicReference<String> fatalError = new AtomicReference<>("");
   private final StorageBackend storage;
 
@@ -70,10 +69,11 @@ public final class OfflineStore implements AutoCloseable {
             Clock.systemUTC(),
             new SecureRandom(),
             metrics.meters("storage_" + choice.name()),
-            objects,
+            metrics.kubernetesMeters(),
             peers,
             fatalError);
-    this.storage = plugins.create(ExtensionPoint.STORAGE, choice, context);
+    this.storage =
+        plugins.createStore(choice, context, new PluginFailureLog(Meters.none(), context.ticker()));
   }
 
   /// Creates the store without starting it.
@@ -289,7 +289,7 @@ public final class OfflineStore implements AutoCloseable {
 
   @Override
   public void close() {
-    objects.close();
+
     metrics.close();
   }
 
@@ -300,10 +300,36 @@ public final class OfflineStore implements AutoCloseable {
       Clock clock,
       RandomGenerator random,
       Meters meters,
-      ObjectReader objects,
+      Meters kubernetesMeters,
       Optional<PeerNetwork> peers,
       AtomicReference<String> fatalError)
-      implements PluginContext {
+      implements StoreContext {
+    @Override
+    public Ticker ticker() {
+      return Ticker.system();
+    }
+
+    @Override
+    public MemoryAccounting memory() {
+      return MemoryAccounting.NONE;
+    }
+
+    @Override
+    public Workload workload() {
+      return Workload.NONE;
+    }
+
+    @Override
+    public String readText(Path file) throws SpiException {
+      return TextFile.read(file);
+    }
+
+    @Override
+    public <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
+      T value = loader.load();
+      return () -> value;
+    }
+
     @Override
     public void fail(String reason, Throwable cause) {
       fatalError.set(reason);

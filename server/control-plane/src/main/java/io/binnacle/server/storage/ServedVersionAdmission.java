@@ -5,6 +5,7 @@ import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.operation.OperationRequest;
 import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.server.runtime.DormantResources;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Optional;

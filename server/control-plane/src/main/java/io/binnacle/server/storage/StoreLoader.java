@@ -33,6 +33,7 @@ import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.lifecycle.ShutdownStage;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.server.request.RequestComponents;
+import io.binnacle.server.runtime.DormantResources;
 import io.binnacle.server.runtime.LoopbackApi;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.SpiException;
@@ -147,7 +148,7 @@ public final class StoreLoader {
   private PluginApis pluginApis(
       ResourceEngine engine, RequestComponents requests, List<ExtensionChoice> controllers)
       throws SpiException {
-    ApiDeclarations declared = extensions.startApis(controllers, requests.authorization());
+    ApiDeclarations declared = extensions.startApis(controllers);
     ApiAggregator aggregation = requests.aggregation();
     PluginApis apis =
         new PluginApis(declared, engine, aggregation::mayBeAggregated, runtime.clock());

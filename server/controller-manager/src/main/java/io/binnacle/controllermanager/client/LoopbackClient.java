@@ -1,24 +1,31 @@
 package io.binnacle.controllermanager.client;
 
-import io.binnacle.apimachinery.codec.JsonAsYaml;
 import io.binnacle.apimachinery.client.ApiPath;
+import io.binnacle.apimachinery.codec.JsonAsYaml;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.controllermanager.EventRecorder;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.RequestBody;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.controller.ActionEvent;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The server's client for its own API: reads objects from the watch cache and writes them through
@@ -40,10 +47,14 @@ public final class LoopbackClient implements ControllerClient {
           Patch.Format.STRATEGIC_MERGE, "application/strategic-merge-patch+json");
 
   private static final int NOT_FOUND = 404;
+  private static final Supplier<EventRecorder> SHARED_EVENTS =
+      new Lazy<>(() -> new EventRecorder(ServerTime.system(), RawRequest.SERVER_USER_AGENT));
 
   private final ObjectReader objects;
   private final String userAgent;
   private final Function<RawRequest, Response> pipeline;
+  private final Supplier<EventRecorder> events;
+  private final boolean isDryRun;
 
   public LoopbackClient(ObjectReader objects, Function<RawRequest, Response> pipeline) {
     this(objects, RawRequest.SERVER_USER_AGENT, pipeline);
@@ -53,9 +64,50 @@ public final class LoopbackClient implements ControllerClient {
   /// @param pipeline handles requests as the client's user
   public LoopbackClient(
       ObjectReader objects, String userAgent, Function<RawRequest, Response> pipeline) {
+    this(objects, userAgent, pipeline, SHARED_EVENTS, /* isDryRun= */ false);
+  }
+
+  private LoopbackClient(
+      ObjectReader objects,
+      String userAgent,
+      Function<RawRequest, Response> pipeline,
+      Supplier<EventRecorder> events,
+      boolean isDryRun) {
     this.objects = objects;
     this.userAgent = userAgent;
     this.pipeline = pipeline;
+    this.events = events;
+    this.isDryRun = isDryRun;
+  }
+
+  /// Returns this client with a recorder that follows the time of its server, and ends with it.
+  public LoopbackClient recordingWith(EventRecorder recorder) {
+    return new LoopbackClient(objects, userAgent, pipeline, () -> recorder, isDryRun);
+  }
+
+  /// Returns a client whose writes change nothing.
+  public LoopbackClient forDryRun() {
+    return new LoopbackClient(objects, userAgent, pipeline, events, /* isDryRun= */ true);
+  }
+
+  @Override
+  public void recordEvent(
+      ObjectValue regarding, String fieldPath, EventType type, String reason, String message) {
+    if (!isDryRun) {
+      events
+          .get()
+          .record(
+              this,
+              userAgent,
+              new EventRecorder.Occurrence(regarding, fieldPath, type, reason, message));
+    }
+  }
+
+  @Override
+  public void recordEvent(ActionEvent event) {
+    if (!isDryRun) {
+      events.get().record(this, event);
+    }
   }
 
   @Override
@@ -132,6 +184,10 @@ public final class LoopbackClient implements ControllerClient {
   private void delete(String path, ObjectValue options) throws ApiFailure {
     ObjectValue body =
         options.with("kind", Value.of("DeleteOptions")).with("apiVersion", Value.of("v1"));
+    if (isDryRun) {
+      // The options in the body replace those in the query.
+      body = body.with("dryRun", new ListValue(List.of(Value.of("All"))));
+    }
     ResponseDecoder.requireSuccess(
         exchange("DELETE", path, Query.none(), JSON, RequestBody.json(body), JSON));
   }
@@ -227,7 +283,8 @@ public final class LoopbackClient implements ControllerClient {
       String contentType,
       RequestBody content,
       String accept) {
-    return pipeline.apply(
-        RawRequest.loopback(method, path, query, contentType, content, userAgent, accept));
+    RawRequest request =
+        RawRequest.loopback(method, path, query, contentType, content, userAgent, accept);
+    return pipeline.apply(isDryRun ? request.withParameter("dryRun", "All") : request);
   }
 }

@@ -51,6 +51,10 @@ final class HandlerCalls {
     this.subject = subject;
   }
 
+  NamedApi extension() {
+    return extension;
+  }
+
   /// Returns the exception with which a call rejects the handler's result.
   static RuntimeException invalidResult(String problem) {
     return new InvalidResultException(problem);

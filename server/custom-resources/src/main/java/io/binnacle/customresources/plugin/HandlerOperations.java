@@ -23,6 +23,7 @@ import io.binnacle.kernel.rendering.ComputedRendering;
 import io.binnacle.kernel.write.CreateRequest;
 import io.binnacle.memory.ObjectMemory;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.api.ApiHandler;
 import io.binnacle.spi.api.ApiRequest;
 import io.binnacle.spi.api.ComputedResource;
 import io.binnacle.spi.api.Subresource;
@@ -64,7 +65,9 @@ final class HandlerOperations {
     }
     SelectionPredicate selection =
         SelectionPredicate.of(engine.catalog().get().features().version(), target, options);
-    ApiRequest request = new HandlerRequest(target, selection::matchesLabels);
+    ApiRequest request =
+        new HandlerRequest(
+            calls.extension(), target, selection::matchesLabels, /* dryRun= */ false);
     List<ObjectValue> items =
         exchange.call("list", () -> exchange.results.list(handler.list(request), selection));
     return rendering.list(target.request(), exchange.format, exchange.rendered(), items);
@@ -72,7 +75,7 @@ final class HandlerOperations {
 
   Response get(RequestTarget target, ComputedResource.Getter handler) {
     Exchange exchange = new Exchange(target);
-    ApiRequest request = new HandlerRequest(target);
+    ApiRequest request = new HandlerRequest(calls.extension(), target);
     Optional<ObjectValue> object =
         exchange.call(
             "get", () -> handler.get(request, target.key().name()).map(exchange.results::single));
@@ -81,7 +84,7 @@ final class HandlerOperations {
 
   Response get(RequestTarget target, Subresource.Reader handler) {
     Exchange exchange = new Exchange(target);
-    ApiRequest request = new HandlerRequest(target);
+    ApiRequest request = new HandlerRequest(calls.extension(), target);
     ObjectValue parent = parent(target);
     return exchange.respond(
         200, exchange.call("get", () -> exchange.results.single(handler.get(request, parent))));
@@ -89,7 +92,7 @@ final class HandlerOperations {
 
   Response create(RequestTarget target, ComputedResource.Creator handler) {
     Exchange exchange = new Exchange(target);
-    return exchange.create(exchange.read(), handler::create);
+    return exchange.create(exchange.read(), handler, handler::create);
   }
 
   Response create(RequestTarget target, Subresource.Action handler) {
@@ -97,7 +100,8 @@ final class HandlerOperations {
     // First, since a client may take long to send the body.
     CreateRequest create = exchange.read();
     ObjectValue parent = parent(target);
-    return exchange.create(create, (request, object) -> handler.create(request, parent, object));
+    return exchange.create(
+        create, handler, (request, object) -> handler.create(request, parent, object));
   }
 
   private ObjectValue parent(RequestTarget target) {
@@ -150,12 +154,14 @@ final class HandlerOperations {
       return create.withObject(object);
     }
 
-    Response create(CreateRequest create, Creation creation) {
-      ObjectValue object = admit(create);
-      if (create.options().dryRun()) {
-        return respond(201, object);
+    Response create(CreateRequest create, ApiHandler handler, Creation creation) {
+      boolean isDryRun = create.options().dryRun();
+      if (isDryRun && !handler.supportsDryRun()) {
+        throw ApiErrors.badRequest(
+            "the API extension \"" + calls.extension().name() + "\" does not support dry run");
       }
-      ApiRequest request = new HandlerRequest(target);
+      ObjectValue object = admit(create);
+      ApiRequest request = new HandlerRequest(calls.extension(), target, _ -> true, isDryRun);
       return respond(201, call("create", () -> results.single(creation.create(request, object))));
     }
 

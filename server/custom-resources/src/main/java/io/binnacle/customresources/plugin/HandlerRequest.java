@@ -1,7 +1,9 @@
 package io.binnacle.customresources.plugin;
 
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.spi.api.ApiRequest;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -9,11 +11,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// What a handler sees of a request.
-record HandlerRequest(RequestTarget target, Predicate<ObjectValue> labels) implements ApiRequest {
+record HandlerRequest(
+    NamedApi extension, RequestTarget target, Predicate<ObjectValue> labels, boolean dryRun)
+    implements ApiRequest {
 
-  /// For verbs other than `list`, which have no selectors.
-  HandlerRequest(RequestTarget target) {
-    this(target, _ -> true);
+  /// For `get`.
+  HandlerRequest(NamedApi extension, RequestTarget target) {
+    this(extension, target, _ -> true, /* dryRun= */ false);
+  }
+
+  @Override
+  public ControllerClient client() {
+    LoopbackClient client = extension.clients().apply(user());
+    return dryRun ? client.forDryRun() : client;
   }
 
   @Override

@@ -21,7 +21,14 @@ class HandlerCallsTest {
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
   private final HandlerCalls calls =
       new HandlerCalls(
-          new NamedApi("sample", List.of(), (_, failure) -> failures.add(failure)), "costs");
+          new NamedApi(
+              "sample",
+              List.of(),
+              (_, failure) -> failures.add(failure),
+              _ -> {
+                throw new AssertionError("no handler has a client here");
+              }),
+          "costs");
 
   private int statusOf(Duration timeout, Callable<Integer> handler) {
     try {

@@ -3,18 +3,21 @@ package io.binnacle.settings.server;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.EtcdStoreSettings;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.admission.AdmissionFactory;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +57,14 @@ public record EnabledExtensions(
             configuration, ControllerSettings.createsServiceAccounts(configuration));
     AdmissionControlFile file = AdmissionControlFile.of(configuration, admission);
     List<ExtensionChoice> disabled = new ArrayList<>();
-    for (String name : configuration.pluginNames(Setting.ADMISSION.disable)) {
-      disabled.add(configuration.choice(ExtensionPoint.ADMISSION, name, Setting.ADMISSION.disable));
+    for (String name : Setting.ADMISSION.disabledNames(configuration)) {
+      disabled.add(
+          configuration.choice(
+              ExtensionPoint.ADMISSION,
+              name,
+              configuration.pluginNames(Setting.ADMISSION.disable).contains(name)
+                  ? Setting.ADMISSION.disable
+                  : Setting.ADMISSION.enable));
     }
     ExtensionChoice storage = storage(configuration, defaultStore);
     Setting.ETCD_STORE.check(configuration, storage);
@@ -75,6 +84,30 @@ public record EnabledExtensions(
         authenticators,
         authorizers,
         admission,
+        disabledAdmission,
+        admissionWarnings,
+        auditSinks);
+  }
+
+  /// Adds the admission plugins that run wherever their jars are installed.
+  public EnabledExtensions withDefaultsOf(PluginRegistry plugins, Configuration configuration) {
+    List<ExtensionChoice> all = new ArrayList<>(admission);
+    for (LoadedPlugin plugin : plugins.plugins()) {
+      for (LoadedPlugin.ProvidedExtension extension : plugin.extensions()) {
+        String name = extension.name();
+        if (extension.factory() instanceof AdmissionFactory<?> factory
+            && factory.isOnByDefault()
+            && Stream.concat(all.stream(), disabledAdmission.stream())
+                .noneMatch(choice -> choice.name().equals(name))) {
+          all.add(configuration.choice(ExtensionPoint.ADMISSION, name, Setting.PLUGINS_DIR));
+        }
+      }
+    }
+    return new EnabledExtensions(
+        storage,
+        authenticators,
+        authorizers,
+        all,
         disabledAdmission,
         admissionWarnings,
         auditSinks);
@@ -148,6 +181,7 @@ public record EnabledExtensions(
   /// [#check] checks the others.
   public static void checkSections(Configuration configuration, PluginRegistry plugins)
       throws SpiException {
+    plugins.checkPlugins();
     for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
       ObjectValue sections = configuration.sections(point);
       for (String name : sections.names()) {
@@ -159,7 +193,7 @@ public record EnabledExtensions(
           section = ObjectValue.builder().putAll(derived).putAll(section).build();
         }
         ExtensionChoice choice = new ExtensionChoice(name, section, path, path);
-        EnabledExtensions enabled = of(configuration);
+        EnabledExtensions enabled = of(configuration).withDefaultsOf(plugins, configuration);
         if (!enabled.isEnabled(point, name)) {
           plugins.check(point, choice);
           Optional<String> remedy = enabled.remedyForUnused(configuration, point, name);

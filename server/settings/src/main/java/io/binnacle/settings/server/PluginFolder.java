@@ -1,6 +1,8 @@
 package io.binnacle.settings.server;
 
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.launcher.FileOwnershipCheck;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.server.lifecycle.StartException;
@@ -42,7 +44,11 @@ public final class PluginFolder {
       }
       environment.warn(configuration.sourceOf(Setting.PLUGINS_DIR) + " " + risk);
     }
-    return PluginRegistry.load(PluginFolder.class.getClassLoader(), folder);
+    return PluginRegistry.load(
+        PluginFolder.class.getClassLoader(),
+        folder,
+        new PluginSections(
+            configuration.sections(ExtensionPoint.PLUGINS), configuration.fileName()));
   }
 
   /// Returns the directory from which plugins are loaded by default, if it exists.

@@ -7,6 +7,7 @@ import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.options.ResourceOptions;
 import io.binnacle.settings.Configuration;
+import io.binnacle.settings.NameList;
 import io.binnacle.settings.Setting;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -29,16 +30,26 @@ final class ResourceSettings {
   private static List<ExtensionChoice> apis(Configuration configuration, List<String> installed)
       throws ConfigurationException {
     List<String> disabled = configuration.list(Setting.DISABLE_APIS);
-    for (String name : disabled) {
-      if (!installed.contains(name)) {
-        throw configuration.error(
-            Setting.DISABLE_APIS,
-            "no plugin has the API extension \"" + name + "\"" + Suggestion.of(name, installed));
-      }
-    }
+    NameList enabled = new NameList(configuration.list(Setting.ENABLE_APIS));
+    requireInstalled(configuration, Setting.DISABLE_APIS, disabled, installed);
+    requireInstalled(configuration, Setting.ENABLE_APIS, enabled.added(), installed);
+    requireInstalled(configuration, Setting.ENABLE_APIS, enabled.removed(), installed);
     return installed.stream()
+        .filter(enabled.select(installed)::contains)
         .filter(name -> !disabled.contains(name))
         .map(name -> configuration.choice(ExtensionPoint.APIS, name, Setting.PLUGINS_DIR))
         .toList();
+  }
+
+  private static void requireInstalled(
+      Configuration configuration, Setting<?> setting, List<String> names, List<String> installed)
+      throws ConfigurationException {
+    for (String name : names) {
+      if (!installed.contains(name)) {
+        throw configuration.error(
+            setting,
+            "no plugin has the API extension \"" + name + "\"" + Suggestion.of(name, installed));
+      }
+    }
   }
 }

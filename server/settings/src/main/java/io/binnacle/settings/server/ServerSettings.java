@@ -76,7 +76,7 @@ public final class ServerSettings {
         extensions.authenticators(),
         extensions.authorizers(),
         Setting.AUTHORIZATION.file(configuration),
-        extensions.admission(),
+        extensions.withDefaultsOf(plugins, configuration).admission(),
         ControllerSettings.of(configuration, plugins),
         Setting.FLOW_CONTROL.read(configuration),
         MaintenanceSettings.of(configuration, data, peers.isPresent()),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
@@ -86,7 +87,10 @@ class AdmissionControlFileTest {
   @Test
   void theConfigurationOfADisabledPluginHasNoEffect() throws Exception {
     try (PluginRegistry registry =
-        PluginRegistry.load(AdmissionControlFileTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            AdmissionControlFileTest.class.getClassLoader(),
+            Optional.empty(),
+            PluginSections.NONE)) {
       extensions(HEADER.formatted("{name: AlwaysPullImages, configuration: {any: thing}}"))
           .check(registry);
     }
@@ -106,7 +110,10 @@ class AdmissionControlFileTest {
           """)
   void mistakesAreNamed(String plugins, String message) throws Exception {
     try (PluginRegistry registry =
-        PluginRegistry.load(AdmissionControlFileTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            AdmissionControlFileTest.class.getClassLoader(),
+            Optional.empty(),
+            PluginSections.NONE)) {
       assertThatThrownBy(
               () ->
                   extensions(HEADER.formatted(plugins.replace("$", POD_SECURITY))).check(registry))

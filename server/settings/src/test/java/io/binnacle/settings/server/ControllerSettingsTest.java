@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ConfigurationFile;
@@ -28,7 +29,8 @@ class ControllerSettingsTest {
   private static final String METRICS = "hollow-metrics-controller";
   private static final String INGRESS = "hollow-ingress-controller";
   private static final PluginRegistry PLUGINS =
-      PluginRegistry.load(ControllerSettingsTest.class.getClassLoader(), Optional.empty());
+      PluginRegistry.load(
+          ControllerSettingsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
 
   @AfterAll
   static void close() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.KebabCase;
 import io.binnacle.settings.Setting;
@@ -53,7 +54,8 @@ class EnabledExtensionsTest {
   @Test
   void theDefaultPluginsExist() throws Exception {
     try (PluginRegistry plugins =
-        PluginRegistry.load(EnabledExtensionsTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            EnabledExtensionsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE)) {
       choices(Map.of()).check(plugins);
     }
   }
@@ -84,7 +86,8 @@ class EnabledExtensionsTest {
   @Test
   void admissionPluginsHaveTheOrderOfKubeApiserver() throws Exception {
     try (PluginRegistry plugins =
-        PluginRegistry.load(EnabledExtensionsTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            EnabledExtensionsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE)) {
       Map<String, Integer> orders = new HashMap<>();
       for (String name : plugins.names(ExtensionPoint.ADMISSION)) {
         ExtensionChoice choice = new ExtensionChoice(name, ObjectValue.empty(), name, name);
@@ -109,7 +112,8 @@ class EnabledExtensionsTest {
   @MethodSource("admissionSettings")
   void rejectsUnknownAdmissionPlugin(Setting<?> setting) throws Exception {
     try (PluginRegistry plugins =
-        PluginRegistry.load(EnabledExtensionsTest.class.getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(
+            EnabledExtensionsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE)) {
       assertThatThrownBy(() -> choices(Map.of(setting, "LimitRangr")).check(plugins))
           .hasMessageStartingWith(setting.flag() + ": unknown admission plugin \"limit-rangr\"");
     }

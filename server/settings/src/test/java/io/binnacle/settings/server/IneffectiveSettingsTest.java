@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.settings.Configuration;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IneffectiveSettingsTest {
   private static final PluginRegistry PLUGINS =
-      PluginRegistry.load(IneffectiveSettingsTest.class.getClassLoader(), Optional.empty());
+      PluginRegistry.load(
+          IneffectiveSettingsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
 
   @TempDir private Path data;
 

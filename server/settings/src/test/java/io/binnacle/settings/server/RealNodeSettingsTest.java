@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.ConfigurationFile;
@@ -23,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RealNodeSettingsTest {
   private static final PluginRegistry PLUGINS =
-      PluginRegistry.load(RealNodeSettingsTest.class.getClassLoader(), Optional.empty());
+      PluginRegistry.load(
+          RealNodeSettingsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
 
   @AfterAll
   static void close() {

@@ -9,6 +9,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ControllerOptions;
@@ -47,7 +48,9 @@ final class RunningServer implements AutoCloseable {
   RunningServer(Path data, CertificateOptions certificates, ControllerOptions controllers)
       throws Exception {
     this.data = data;
-    plugins = PluginRegistry.load(RunningServer.class.getClassLoader(), Optional.empty());
+    plugins =
+        PluginRegistry.load(
+            RunningServer.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
     server =
         BinnacleServer.start(
             TestServerOptions.of(

@@ -14,6 +14,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ControllerOptions;
@@ -70,7 +71,9 @@ class AuthenticatorsTest {
         anonymous: {enabled: true, conditions: [{path: /livez}]}
         """);
     Pki.open(directory.resolve("proxy"), List.of("127.0.0.1"), Clock.systemUTC());
-    plugins = PluginRegistry.load(AuthenticatorsTest.class.getClassLoader(), Optional.empty());
+    plugins =
+        PluginRegistry.load(
+            AuthenticatorsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
     server =
         BinnacleServer.start(
             TestServerOptions.of(

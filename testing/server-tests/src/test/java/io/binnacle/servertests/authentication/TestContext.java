@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// What an authenticator gets from a server without objects, whose own issuer is `https://here`.
 record TestContext(Clock clock, Metrics metrics) implements FakePluginContext {
@@ -46,8 +45,8 @@ record TestContext(Clock clock, Metrics metrics) implements FakePluginContext {
   }
 
   @Override
-  public Optional<TokenTrust> tokenTrust() {
-    return Optional.of(new TokenTrust(List.of("https://here"), List.of("https://here"), List.of()));
+  public TokenTrust tokenTrust() {
+    return new TokenTrust(List.of("https://here"), List.of("https://here"), List.of());
   }
 
   @Override

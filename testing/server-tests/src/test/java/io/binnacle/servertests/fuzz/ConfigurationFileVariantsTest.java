@@ -12,6 +12,7 @@ import io.binnacle.kernel.plugin.ConfigBinder;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.observability.tracing.TracingConfiguration;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.server.options.authorization.AuthorizationConfiguration;
@@ -85,7 +86,7 @@ class ConfigurationFileVariantsTest {
     Map<String, Map.Entry<String, Object>> firstWithMeaning = new HashMap<>();
 
     try (PluginRegistry plugins =
-        PluginRegistry.load(getClass().getClassLoader(), Optional.empty())) {
+        PluginRegistry.load(getClass().getClassLoader(), Optional.empty(), PluginSections.NONE)) {
       for (ObjectValue variant : recorded(type)) {
         String name = variant.text("variant").orElseThrow();
         Files.writeString(

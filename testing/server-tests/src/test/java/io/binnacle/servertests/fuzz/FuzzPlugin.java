@@ -10,6 +10,7 @@ import io.binnacle.spi.authorization.AuthorizerFactory;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
+import io.binnacle.spi.storage.StoreContext;
 import io.binnacle.testing.ServiceProviders;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public final class FuzzPlugin implements Plugin {
     }
 
     @Override
-    public StorageBackend create(Config config, PluginContext context) {
+    public StorageBackend create(Config config, StoreContext context) {
       return storeOf(context.dataDirectory()).backend();
     }
   }

@@ -7,6 +7,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.CertificateOptions;
 import io.binnacle.server.options.ControllerOptions;
@@ -50,7 +51,8 @@ public final class FuzzedServer implements AutoCloseable {
   /// @param morePlugins more plugins of admission
   public FuzzedServer(Path directory, String... morePlugins) throws Exception {
     store = FuzzPlugin.storeOf(directory.resolve("store"));
-    plugins = PluginRegistry.load(FuzzPlugin.loader(directory), Optional.empty());
+    plugins =
+        PluginRegistry.load(FuzzPlugin.loader(directory), Optional.empty(), PluginSections.NONE);
     server =
         BinnacleServer.start(
             TestServerOptions.of(

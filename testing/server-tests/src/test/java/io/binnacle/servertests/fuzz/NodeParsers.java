@@ -3,6 +3,7 @@ package io.binnacle.servertests.fuzz;
 import static io.binnacle.servertests.fuzz.Internals.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.PostOnlyClient;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -69,6 +70,6 @@ final class NodeParsers {
   private static HttpExtender respondingWith(byte[] response) throws SpiException {
     return new HttpExtender(
         ObjectValue.of("nodeCacheCapable", Value.of(true)),
-        _ -> (_, _, _) -> new JsonClient.Response(200, Bytes.wrap(response)));
+        _ -> (PostOnlyClient) (_, _, _) -> new JsonClient.Response(200, Bytes.wrap(response)));
   }
 }

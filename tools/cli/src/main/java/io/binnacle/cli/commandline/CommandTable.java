@@ -3,13 +3,18 @@ package io.binnacle.cli.commandline;
 import static io.binnacle.cli.commandline.CommandDefinition.command;
 import static io.binnacle.cli.commandline.CommandDefinition.group;
 
+import io.binnacle.cli.command.Command;
+import io.binnacle.cli.command.Confirmation;
 import io.binnacle.cli.command.kit.GoKitCommand;
 import io.binnacle.cli.command.kit.JavaKitCommand;
 import io.binnacle.cli.command.kit.ProjectKitCommands;
 import io.binnacle.cli.command.kit.PythonKitCommand;
+import io.binnacle.cli.command.plugin.DescribePluginCommand;
+import io.binnacle.cli.command.plugin.PluginsCommand;
+import io.binnacle.cli.command.plugin.ReinstallPluginCommand;
+import io.binnacle.cli.command.plugin.UninstallPluginCommand;
 import io.binnacle.cli.command.server.ConfigCommands;
 import io.binnacle.cli.command.server.DevCommand;
-import io.binnacle.cli.command.server.PluginsCommand;
 import io.binnacle.cli.command.server.ServerCommand;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.command.server.ValidateCommand;
@@ -129,7 +134,36 @@ final class CommandTable {
         .withExample("List the plugins", "binnacle plugins")
         .withExample(
             "Load plugins from another directory",
-            "binnacle plugins --plugins-dir /opt/binnacle/plugins");
+            "binnacle plugins --plugins-dir /opt/binnacle/plugins")
+        .withSubcommands(
+            command(
+                    "describe",
+                    "Print a plugin's extensions, configuration keys and objects.",
+                    CommandSettings.PLUGINS,
+                    DescribePluginCommand::run,
+                    DescribePluginCommand.NAME)
+                .withExample(
+                    "Show the keys and defaults of a plugin", "binnacle plugins describe backups"),
+            command(
+                    "uninstall",
+                    "Delete a plugin's objects from the cluster. Shows them first, and waits for the plugin's"
+                        + " finalizers. Remove the jar afterward.",
+                    CommandSettings.CLIENT,
+                    Command.printingTarget(UninstallPluginCommand::run),
+                    UninstallPluginCommand.PARAMETERS)
+                .withExample(
+                    "Show what would be deleted", "binnacle plugins uninstall backups --dry-run"),
+            command(
+                    "reinstall",
+                    "Apply a plugin's objects after a downgrade or an uninstallation. Every server must have"
+                        + " the same version of the plugin.",
+                    CommandSettings.CLIENT,
+                    Command.printingTarget(ReinstallPluginCommand::run),
+                    DescribePluginCommand.NAME,
+                    Confirmation.YES)
+                .withExample(
+                    "Downgrade the objects to the servers' version",
+                    "binnacle plugins reinstall backups"));
   }
 
   private static CommandDefinition aotCache() {

@@ -3,11 +3,11 @@ package io.binnacle.embeddedserver.envtest;
 import io.binnacle.apimachinery.storage.DelegatingBackend;
 import io.binnacle.controllermanager.time.ControlledTime;
 import io.binnacle.mvcc.memory.MemoryBackend;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageFactory;
 import io.binnacle.spi.storage.Store;
+import io.binnacle.spi.storage.StoreContext;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,7 +42,7 @@ final class SharedMemoryStore
   }
 
   @Override
-  public StorageBackend create(NoSettings settings, PluginContext context) {
+  public StorageBackend create(NoSettings settings, StoreContext context) {
     return new SharedBackend(store, store.store());
   }
 

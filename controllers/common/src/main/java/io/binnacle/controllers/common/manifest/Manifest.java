@@ -1,8 +1,8 @@
 package io.binnacle.controllers.common.manifest;
 
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
@@ -37,7 +37,7 @@ public record Manifest(ObjectValue object) {
 
   /// Returns triggers that reconcile the key of a manifest when its object changes, other than in
   /// its status.
-  public static List<ChangeTrigger> triggers(List<Manifest> manifests) {
+  public static List<Trigger> triggers(List<Manifest> manifests) {
     return manifests.stream()
         .collect(
             Collectors.groupingBy(
@@ -48,8 +48,8 @@ public record Manifest(ObjectValue object) {
         .toList();
   }
 
-  private static ChangeTrigger trigger(GroupVersionResource resource, Set<ObjectKey> keys) {
-    return new ChangeTrigger(
+  private static Trigger trigger(GroupVersionResource resource, Set<ObjectKey> keys) {
+    return new Trigger(
         resource,
         (before, after) ->
             after

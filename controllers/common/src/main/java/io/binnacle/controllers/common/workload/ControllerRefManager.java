@@ -4,10 +4,10 @@ import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.common.SelectorIndex;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Patch;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -74,7 +74,7 @@ public final class ControllerRefManager<O extends ResourceObject<O>, T extends R
   /// triggers all owners that may adopt it.
   ///
   /// @param selectorOf see [SelectorIndex]
-  public ChangeTrigger trigger(Function<O, LabelSelector> selectorOf) {
+  public Trigger trigger(Function<O, LabelSelector> selectorOf) {
     SelectorIndex<O> adopters = new SelectorIndex<>(owners, selectorOf);
     return Triggers.onChange(
         type,

@@ -5,8 +5,8 @@ import io.binnacle.controllers.common.ControllerStartup;
 import io.binnacle.controllers.common.QueueingController;
 import io.binnacle.controllers.common.ReconcileLimiter;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.views.client.TypedClient;
 import java.time.Clock;
@@ -41,13 +41,13 @@ public abstract class WorkloadController extends QueueingController {
   }
 
   /// Returns a trigger whose changes are batched under load.
-  protected final ChangeTrigger batched(ChangeTrigger trigger) {
+  protected final Trigger batched(Trigger trigger) {
     return batches.delayUpdates(trigger);
   }
 
   /// As [#batched], for a trigger that finds the owners of objects. It is skipped at startup, when
   /// all owners are queued anyway.
-  protected final ChangeTrigger ofOwned(ChangeTrigger trigger) {
+  protected final Trigger ofOwned(Trigger trigger) {
     return startup.skip(batched(trigger));
   }
 

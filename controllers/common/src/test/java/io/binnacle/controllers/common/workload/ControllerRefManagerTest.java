@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.kinds.meta.Selectors;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Informer;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
@@ -81,7 +81,7 @@ class ControllerRefManagerTest {
 
   @Test
   void changesReconcileOwnersAndPossibleAdopters() {
-    ChangeTrigger.Keys keys = refManager.trigger(ControllerRefManagerTest::selectorOf).keys();
+    Trigger.Keys keys = refManager.trigger(ControllerRefManagerTest::selectorOf).keys();
     ObjectKey web = new ObjectKey("default", "web");
     assertThat(keys.of(Optional.empty(), Optional.of(ORPHAN))).containsExactly(web);
     ObjectValue running = ORPHAN.withAt(TestCluster.parse("phase: Running"), "status");
@@ -119,7 +119,7 @@ class ControllerRefManagerTest {
             owner("default", "other-tier", "matchLabels: {app: web, tier: back}"),
             owner("default", "other-expression", "matchExpressions: [{key: x, operator: Exists}]"),
             owner("other", "other-namespace", "matchLabels: {app: web}"));
-    ChangeTrigger.Keys keys =
+    Trigger.Keys keys =
         new ControllerRefManager<>(
                 new TypedInformer<>(ReplicaSet.TYPE, new FakeInformer(owners)),
                 new TypedInformer<>(Pod.TYPE, new FakeInformer(List.of())))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.controllers.cluster.FakeApi;
 import io.binnacle.controllers.common.ReconcileLimiter;
 import io.binnacle.controllers.common.RecordingQueue;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.TypedClient;
@@ -28,10 +28,15 @@ class WorkloadControllerTest {
               ObjectKey key, ReconcileLimiter.Turn turn, TypedClient client) {
             return new Result.Done();
           }
+
+          @Override
+          public List<Trigger> triggers() {
+            return List.of();
+          }
         };
     controller.setQueue(new RecordingQueue());
-    ChangeTrigger.Keys trigger =
-        controller.ofOwned(new ChangeTrigger(Pod.TYPE.resource(), (_, _) -> List.of(WEB))).keys();
+    Trigger.Keys trigger =
+        controller.ofOwned(new Trigger(Pod.TYPE.resource(), (_, _) -> List.of(WEB))).keys();
     Optional<ObjectValue> pod = Optional.of(ObjectValue.empty());
     assertThat(trigger.of(Optional.empty(), pod)).isEmpty();
 

@@ -8,8 +8,8 @@ import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Default;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
-import io.binnacle.spi.controller.ChangeTrigger;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.client.Triggers;
@@ -62,7 +62,7 @@ public final class HollowIngressController implements TypedController, RoleOwner
   }
 
   @Override
-  public List<ChangeTrigger> changeTriggers() {
+  public List<Trigger> triggers() {
     return List.of(
         Triggers.onChange(Ingress.TYPE, (_, after) -> after.map(Ingress::key).stream().toList()),
         Triggers.onChange(Node.TYPE, this::affectedByNode));

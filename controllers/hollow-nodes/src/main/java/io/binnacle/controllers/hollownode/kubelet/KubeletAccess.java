@@ -42,9 +42,7 @@ public final class KubeletAccess {
   public static KubeletAccess of(PluginContext context, Optional<Path> clientCaFile)
       throws SpiException {
     List<Path> files =
-        Stream.concat(
-                context.serverKeys().map(keys -> keys.resolve("ca.crt")).stream(),
-                clientCaFile.stream())
+        Stream.concat(Stream.of(context.serverKeys().resolve("ca.crt")), clientCaFile.stream())
             .toList();
     return new KubeletAccess(
         new TypedClient(context.client()),

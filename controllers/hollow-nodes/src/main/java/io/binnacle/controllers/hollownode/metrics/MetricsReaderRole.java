@@ -5,6 +5,7 @@ import io.binnacle.controllers.common.manifest.RoleOwner;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.Result;
+import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -21,6 +22,11 @@ public final class MetricsReaderRole implements Controller, RoleOwner {
   @Override
   public int workers() {
     return 1;
+  }
+
+  @Override
+  public List<Trigger> triggers() {
+    return List.of();
   }
 
   @Override

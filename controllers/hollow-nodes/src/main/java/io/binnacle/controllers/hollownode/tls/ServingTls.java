@@ -56,7 +56,7 @@ public final class ServingTls extends X509ExtendedKeyManager {
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
   private final String address;
-  private final Optional<Path> serverKeys;
+  private final Path serverKeys;
   private final KeyPair pair;
 
   /// Guarded by this, as is [#issuer].
@@ -64,7 +64,7 @@ public final class ServingTls extends X509ExtendedKeyManager {
 
   private Optional<X509Certificate> issuer = Optional.empty();
 
-  ServingTls(String address, Optional<Path> serverKeys, Instant now)
+  ServingTls(String address, Path serverKeys, Instant now)
       throws GeneralSecurityException, OperatorCreationException, IOException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -79,7 +79,7 @@ public final class ServingTls extends X509ExtendedKeyManager {
   /// [ClientCertificateAuthenticator] verifies for each request.
   ///
   /// @param serverKeys the directory with `ca.crt` and `ca.key`
-  public static SSLContext create(String address, Optional<Path> serverKeys, Instant now)
+  public static SSLContext create(String address, Path serverKeys, Instant now)
       throws SpiException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -97,8 +97,8 @@ public final class ServingTls extends X509ExtendedKeyManager {
   @Override
   public synchronized X509Certificate[] getCertificateChain(String alias) {
     try {
-      if (serverKeys.isPresent() && Files.exists(serverKeys.get().resolve("ca.key"))) {
-        followCa(serverKeys.get());
+      if (Files.exists(serverKeys.resolve("ca.key"))) {
+        followCa(serverKeys);
       }
     } catch (SpiException | GeneralSecurityException | OperatorCreationException | IOException e) {
       LOG.atWarn()

@@ -11,11 +11,11 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,7 +37,7 @@ class HttpsServerTest {
   }
 
   private static SSLContext tls() throws SpiException {
-    return ServingTls.create(ADDRESS, Optional.empty(), Clock.systemUTC().instant());
+    return ServingTls.create(ADDRESS, Path.of("no-keys"), Clock.systemUTC().instant());
   }
 
   private static Set<Thread> threadsExcept(Set<Thread> others) {

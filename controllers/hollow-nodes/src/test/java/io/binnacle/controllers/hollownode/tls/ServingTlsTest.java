@@ -12,7 +12,6 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +32,7 @@ class ServingTlsTest {
 
   @Test
   void theCertificateFollowsTheClusterCa() throws Exception {
-    ServingTls tls = new ServingTls("127.0.0.1", Optional.of(folder), Instant.now());
+    ServingTls tls = new ServingTls("127.0.0.1", folder, Instant.now());
     X509Certificate withoutCa = tls.getCertificateChain("")[0];
     assertThat(Signatures.isSignedBy(withoutCa, withoutCa)).isTrue();
 

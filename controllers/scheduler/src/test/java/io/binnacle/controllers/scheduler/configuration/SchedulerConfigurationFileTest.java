@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.PostOnlyClient;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -27,9 +28,10 @@ class SchedulerConfigurationFileTest {
     return new SchedulerExtensionServices(
         new OnePlugin(),
         _ ->
-            (_, _, _) -> {
-              throw new AssertionError("validation must call no extender");
-            },
+            (PostOnlyClient)
+                (_, _, _) -> {
+                  throw new AssertionError("validation must call no extender");
+                },
         features);
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.controllers.scheduler.extender;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.PostOnlyClient;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -43,10 +44,11 @@ class HttpExtenderTest {
     return new HttpExtender(
         TestCluster.parse("{urlPrefix: 'http://e/x//', filterVerb: f, " + fields + "}"),
         _ ->
-            (url, body, timeout) -> {
-              requests.add(url + " " + timeout.toSeconds() + " " + JsonWriter.text(body));
-              return new JsonClient.Response(status, Bytes.utf8(response));
-            });
+            (PostOnlyClient)
+                (url, body, timeout) -> {
+                  requests.add(url + " " + timeout.toSeconds() + " " + JsonWriter.text(body));
+                  return new JsonClient.Response(status, Bytes.utf8(response));
+                });
   }
 
   @ParameterizedTest

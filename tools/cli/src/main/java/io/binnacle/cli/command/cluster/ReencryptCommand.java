@@ -2,6 +2,7 @@ package io.binnacle.cli.command.cluster;
 
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.PollInterval;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.maintenance.HistoryPurge;
 import io.binnacle.cluster.maintenance.ReencryptionHandler;

@@ -4,6 +4,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
+import io.binnacle.cli.command.PollInterval;
 import io.binnacle.cli.command.TextTable;
 import io.binnacle.cli.error.CommandErrors;
 import io.binnacle.cluster.rotation.RotationHandler;

@@ -4,6 +4,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.PollInterval;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cluster.maintenance.ScrubHandler;
 import io.binnacle.process.ExitStatus;

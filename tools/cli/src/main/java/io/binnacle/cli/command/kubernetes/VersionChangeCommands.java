@@ -7,6 +7,7 @@ import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.Confirmation;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.cli.error.CommandErrors;
@@ -22,7 +23,6 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.io.Console;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public final class VersionChangeCommands {
       Parameter.toggle(
           "--dry-run",
           "Only print the checks. The exit code is 1 if one of them blocks the change.");
-  private static final Parameter YES = Parameter.toggle("--yes", "Do not ask for confirmation.");
+
   private static final Parameter FAIL_ON_WARNINGS =
       Parameter.toggle(
           "--fail-on-warnings",
@@ -65,7 +65,7 @@ public final class VersionChangeCommands {
       List.of(
           VERSION,
           DRY_RUN,
-          YES,
+          Confirmation.YES,
           FAIL_ON_WARNINGS,
           IGNORE_SERVER,
           IGNORE_KUBELET_SKEW,
@@ -121,7 +121,7 @@ public final class VersionChangeCommands {
     String target = target(arguments);
     boolean isJson = FormatFlag.isJson(arguments);
     boolean isDryRun = arguments.isTrue(DRY_RUN.name());
-    boolean isConfirmed = arguments.isTrue(YES.name());
+    boolean isConfirmed = arguments.isTrue(Confirmation.YES.name());
     boolean failsOnWarnings = arguments.isTrue(FAIL_ON_WARNINGS.name());
     boolean ignoresObjects = arguments.isTrue(IGNORE_OBJECTS.name());
     String path = PATH + "/" + action + "/" + target + "?" + query(arguments);
@@ -144,7 +144,8 @@ public final class VersionChangeCommands {
       }
       if (proceeds) {
         if (!isConfirmed) {
-          confirm("Change the cluster at " + client.server() + " to Kubernetes " + target + "?");
+          Confirmation.ask(
+              "Change the cluster at " + client.server() + " to Kubernetes " + target + "?");
         }
         ObjectValue done = objectOf(client.post(path));
         printResult(
@@ -220,19 +221,6 @@ public final class VersionChangeCommands {
         ignoresObjects
             ? List.of()
             : findings.blockers("fix that, or pass " + IGNORE_OBJECTS.name()));
-  }
-
-  @SuppressWarnings("SystemConsoleNull")
-  private static void confirm(String question) throws SpiException {
-    Console console = System.console();
-    if (console == null || !console.isTerminal()) {
-      throw new ConfigurationException(
-          YES.name(), "is required without a terminal; nothing was changed");
-    }
-    String answer = console.readLine("%s [y/N] ", question);
-    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-      throw CommandErrors.failure("canceled; nothing was changed");
-    }
   }
 
   private static ObjectValue objectOf(ApiResponse response) throws SpiException {

@@ -32,7 +32,7 @@ public final class ConfigCommands {
       call.out()
           .printf("%-50s # %s%n", setting.key() + ": " + toYaml(setting, value), value.origin());
     }
-    for (ExtensionPoint<?> point : ExtensionPoint.ALL) {
+    for (ExtensionPoint<?> point : ExtensionPoint.WITH_SECTION) {
       ObjectValue sections = call.configuration().sections(point);
       if (!sections.isEmpty()) {
         call.out().printf("%-50s # %s%n", point.key() + ":", call.configuration().fileName());

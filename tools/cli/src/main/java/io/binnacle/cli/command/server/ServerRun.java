@@ -68,6 +68,7 @@ final class ServerRun {
   int run(Shutdown shutdown) throws SpiException, InterruptedException {
     Configuration configuration = call.configuration();
     try (PluginRegistry plugins = call.loadPlugins()) {
+      plugins.checkPlugins();
       for (PluginProblem problem : plugins.problems()) {
         LOG.atWarn()
             .addKeyValue("source", problem.source())

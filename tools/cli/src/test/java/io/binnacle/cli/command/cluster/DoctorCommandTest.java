@@ -8,6 +8,7 @@ import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -35,7 +36,8 @@ class DoctorCommandTest {
   void createStore() throws Exception {
     ExtensionChoice raft = ExtensionChoice.of(ExtensionPoint.STORAGE, "raft-mapdb", "--store");
     try (PluginRegistry plugins =
-            PluginRegistry.load(DoctorCommandTest.class.getClassLoader(), Optional.empty());
+            PluginRegistry.load(
+                DoctorCommandTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
         DataDirectory directory = DataDirectory.open(data(), false, "--data-dir");
         OfflineStore store = OfflineStore.of(data(), raft, plugins)) {
       directory.recordStore("raft-mapdb", "--store");

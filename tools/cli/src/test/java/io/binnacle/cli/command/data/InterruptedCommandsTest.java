@@ -15,6 +15,7 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.storage.Salvage;
@@ -106,7 +107,9 @@ class InterruptedCommandsTest {
   static void createInputs() throws Exception {
     folder = folder.toRealPath();
     child = new InterceptedCommands(folder, intercepted());
-    plugins = PluginRegistry.load(InterruptedCommandsTest.class.getClassLoader(), Optional.empty());
+    plugins =
+        PluginRegistry.load(
+            InterruptedCommandsTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
     EtcdSnapshotCommandsTest.unpackSample(folder);
     DurableDirectory.make(folder.resolve("empty"), ReadAccess.OWNER);
     try (ServerHere _ = startServer(folder.resolve("h2"))) {

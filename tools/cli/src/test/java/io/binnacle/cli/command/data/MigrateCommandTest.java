@@ -7,6 +7,7 @@ import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.StoreRevision;
@@ -44,7 +45,9 @@ class MigrateCommandTest {
 
   @BeforeAll
   static void loadPlugins() throws Exception {
-    plugins = PluginRegistry.load(MigrateCommandTest.class.getClassLoader(), Optional.empty());
+    plugins =
+        PluginRegistry.load(
+            MigrateCommandTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
   }
 
   @AfterAll

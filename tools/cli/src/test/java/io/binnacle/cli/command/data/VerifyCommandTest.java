@@ -7,6 +7,7 @@ import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import java.nio.file.Files;
@@ -22,7 +23,8 @@ class VerifyCommandTest {
   void theStoreThatFilledTheDirectoryIsTheOneThatReadsIt() throws Exception {
     Path data = folder.resolve("data");
     try (PluginRegistry plugins =
-            PluginRegistry.load(VerifyCommandTest.class.getClassLoader(), Optional.empty());
+            PluginRegistry.load(
+                VerifyCommandTest.class.getClassLoader(), Optional.empty(), PluginSections.NONE);
         DataDirectory directory = DataDirectory.open(data, false, "--data-dir");
         OfflineStore store =
             OfflineStore.of(

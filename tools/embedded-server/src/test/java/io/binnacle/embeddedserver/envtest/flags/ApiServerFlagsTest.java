@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.embeddedserver.envtest.flags.ApiServerFlags.Translation;
 import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
+import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.settings.Setting;
 import io.binnacle.settings.Topic;
 import io.binnacle.spi.SpiException;
@@ -200,7 +201,8 @@ class ApiServerFlagsTest {
       })
   void admissionPluginsOfKubeApiserverAreThere(String name) throws SpiException {
     assertThat(
-            PluginRegistry.load(ApiServerFlags.class.getClassLoader(), Optional.empty())
+            PluginRegistry.load(
+                    ApiServerFlags.class.getClassLoader(), Optional.empty(), PluginSections.NONE)
                 .names(ExtensionPoint.ADMISSION))
         .contains(
             name.replace("IPs", "Ips")

@@ -1,18 +1,24 @@
 package io.binnacle.server.extension;
 
+import io.binnacle.admissionpolicy.CompiledMatchConditions;
 import io.binnacle.apimachinery.metrics.ConfigurationMetrics;
 import io.binnacle.cel.plugin.CompiledDeviceSelector;
 import io.binnacle.cel.plugin.PluginExpressionCompiler;
 import io.binnacle.clients.webhook.HttpJsonClient;
 import io.binnacle.clients.webhook.KubeconfigReviewClient;
+import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.files.PemFile;
 import io.binnacle.files.TextFile;
 import io.binnacle.kernel.access.CertificateVerifier;
 import io.binnacle.kernel.admission.AdmissionChain;
+import io.binnacle.kernel.metrics.PrefixedMeters;
+import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.plugin.LoadedPlugin;
 import io.binnacle.manifests.AdmissionManifestDirectory;
 import io.binnacle.memory.BudgetAccounting;
 import io.binnacle.memory.MemoryBudget;
 import io.binnacle.server.options.ObjectFile;
+import io.binnacle.server.runtime.ApiResources;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.spi.ErrorKind;
 import io.binnacle.spi.FileLoader;
@@ -21,6 +27,7 @@ import io.binnacle.spi.Meters;
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.PeerNetwork;
 import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.SharedService;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.Ticker;
 import io.binnacle.spi.Workload;
@@ -37,6 +44,7 @@ import io.binnacle.spi.expression.ExpressionType;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.scheduler.SchedulerPluginRegistry;
+import io.binnacle.spi.storage.StoreContext;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.webhook.ClientTlsSettings;
 import io.binnacle.spi.webhook.JsonClient;
@@ -57,77 +65,51 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// The [PluginContext] that the server passes to an extension.
-final class ExtensionContext implements PluginContext {
-  private final String instanceName;
-  private final Path dataDirectory;
+/// The context that a server passes to one instance of an extension.
+final class ServerPluginContext implements PluginContext, StoreContext {
+  private final Identity identity;
+  private final ServerServices server;
   private final ServerRuntime runtime;
-  private final RandomGenerator random;
-  private final Meters meters;
+  private final Extensions extensions;
+  private final Access access;
+  private final PrefixedMeters meters;
   private final Meters kubernetesMeters;
-  private final KubernetesFeatures kubernetesFeatures;
-  private final ControllerClient client;
-  private final Optional<AdmissionServices> admission;
-  private final Optional<ControllerServices> controllers;
-  private final Optional<SchedulerPluginRegistry> installedSchedulerPlugins;
-  private final Optional<Path> serverKeys;
-  private final Supplier<TokenTrust> currentTokenTrust;
-  private final Function<String, List<PublicKey>> keysWithExternalId;
-  private final Optional<PeerNetwork> peers;
-  private final Consumer<Supplier<List<X509Certificate>>> otherCas;
-  private final Consumer<Supplier<?>> onWatch;
+  private final RandomGenerator random;
   private final MemoryAccounting memory =
       new BudgetAccounting(MemoryBudget.ofProcess().withOwnClients());
 
-  /// @param admission what only admission plugins and API extensions can use; empty for other
-  ///   extensions
-  /// @param controllers what only controllers can use; empty for other extensions
-  /// @param installedSchedulerPlugins the filter and score plugins, for controllers
-  /// @param serverKeys the directory of the server's certificates and keys, for controllers
-  /// @param currentTokenTrust returns the issuers, audiences and keys of the service account tokens
-  ///   that are accepted now
-  /// @param otherCas receives the CAs of client certificates that only the extension accepts
-  /// @param onWatch receives each result of [#watchFiles]
-  ExtensionContext(
-      String instanceName,
-      Path dataDirectory,
-      ServerRuntime runtime,
-      RandomGenerator random,
-      Meters meters,
-      Meters kubernetesMeters,
-      KubernetesFeatures kubernetesFeatures,
-      ControllerClient client,
-      Optional<AdmissionServices> admission,
-      Optional<ControllerServices> controllers,
-      Optional<SchedulerPluginRegistry> installedSchedulerPlugins,
-      Optional<Path> serverKeys,
-      Supplier<TokenTrust> currentTokenTrust,
-      Function<String, List<PublicKey>> keysWithExternalId,
-      Optional<PeerNetwork> peers,
-      Consumer<Supplier<List<X509Certificate>>> otherCas,
-      Consumer<Supplier<?>> onWatch) {
-    this.instanceName = instanceName;
-    this.dataDirectory = dataDirectory;
-    this.runtime = runtime;
-    this.random = random;
-    this.meters = meters;
-    this.kubernetesMeters = kubernetesMeters;
-    this.kubernetesFeatures = kubernetesFeatures;
-    this.client = client;
-    this.admission = admission;
-    this.controllers = controllers;
-    this.installedSchedulerPlugins = installedSchedulerPlugins;
-    this.serverKeys = serverKeys;
-    this.currentTokenTrust = currentTokenTrust;
-    this.keysWithExternalId = keysWithExternalId;
-    this.peers = peers;
-    this.otherCas = otherCas;
-    this.onWatch = onWatch;
+  /// Whose context it is.
+  record Identity(LoadedPlugin plugin, ExtensionPoint<?> point, String name) {}
+
+  /// What differs for a controller, whose scheduler plugins share it.
+  ///
+  /// @param scope ends with the instance
+  record Access(
+      LoopbackClient client,
+      Function<GroupVersionResource, Informer> informers,
+      InstanceScope scope) {}
+
+  ServerPluginContext(
+      Identity identity, Access access, ServerServices server, Extensions extensions) {
+    this.identity = identity;
+    this.access = access;
+    this.server = server;
+    this.runtime = server.runtime();
+    this.extensions = extensions;
+    this.meters = runtime.metrics().meters(identity.point().key() + "_" + identity.name());
+    this.kubernetesMeters = runtime.metrics().kubernetesMeters();
+    this.random = runtime.random();
+    access.scope().onClose(meters::close);
+  }
+
+  @Override
+  public <S> S service(SharedService<?, S> service) throws SpiException {
+    return extensions.service(identity.plugin(), service);
   }
 
   @Override
   public String instanceName() {
-    return instanceName;
+    return identity.name();
   }
 
   @Override
@@ -137,7 +119,10 @@ final class ExtensionContext implements PluginContext {
 
   @Override
   public Path dataDirectory() {
-    return dataDirectory;
+    Path data = server.options().dataDirectory();
+    return identity.point().equals(ExtensionPoint.STORAGE)
+        ? data.resolve("store")
+        : data.resolve("plugins").resolve(identity.point().key()).resolve(identity.name());
   }
 
   @Override
@@ -167,22 +152,22 @@ final class ExtensionContext implements PluginContext {
 
   @Override
   public KubernetesFeatures kubernetesFeatures() {
-    return kubernetesFeatures;
+    return server.options().features();
   }
 
   @Override
   public ControllerClient client() {
-    return client;
+    return access.client();
   }
 
   @Override
-  public Optional<Path> serverKeys() {
-    return serverKeys;
+  public Path serverKeys() {
+    return server.options().pkiDirectory();
   }
 
   @Override
   public Optional<PeerNetwork> peers() {
-    return peers;
+    return identity.point().equals(ExtensionPoint.STORAGE) ? extensions.peers() : Optional.empty();
   }
 
   @Override
@@ -197,29 +182,27 @@ final class ExtensionContext implements PluginContext {
 
   @Override
   public List<PublicKey> externalTokenKeys(String keyId) {
-    return keysWithExternalId.apply(keyId);
+    return server.externalTokenKeys(keyId);
   }
 
   @Override
-  public Optional<TokenTrust> tokenTrust() {
-    return Optional.of(currentTokenTrust.get());
+  public TokenTrust tokenTrust() {
+    return server.tokenTrust();
   }
 
   @Override
   public ObjectReader objects() {
-    return client;
+    return access.client();
   }
 
   @Override
   public Authorizer authorizer() {
-    return admission.map(AdmissionServices::authorizer).orElseGet(PluginContext.super::authorizer);
+    return server.authorizer();
   }
 
   @Override
   public WebhookClient webhookClient(Optional<Path> kubeconfig) throws SpiException {
-    return admission.isPresent()
-        ? admission.get().webhooks().open(kubeconfig)
-        : PluginContext.super.webhookClient(kubeconfig);
+    return runtime.environment().webhooks().apply(server.admissionWebhookClient(kubeconfig));
   }
 
   @Override
@@ -249,14 +232,14 @@ final class ExtensionContext implements PluginContext {
 
   @Override
   public SchedulerPluginRegistry schedulerPlugins() {
-    return installedSchedulerPlugins.orElseGet(PluginContext.super::schedulerPlugins);
+    return extensions.schedulerPlugins(access);
   }
 
   @Override
   public ClientCertificateVerifier clientCertificateVerifier(Path file) throws SpiException {
     Supplier<List<X509Certificate>> cas =
         runtime.fileWatcher().watch(List.of(file), () -> PemFile.read(file).certificates());
-    otherCas.accept(cas);
+    server.otherCas().add(cas);
     ClientCertificates certificates = new ClientCertificates(cas, clock(), _ -> {});
     return presented -> {
       if (presented.isEmpty()) {
@@ -270,48 +253,38 @@ final class ExtensionContext implements PluginContext {
 
   @Override
   public MatchConditions matchConditions(ObjectValue webhook) {
-    return admission
-        .map(services -> services.matchConditions().apply(webhook))
-        .orElseGet(() -> PluginContext.super.matchConditions(webhook));
+    return new CompiledMatchConditions(kubernetesFeatures().version(), webhook, authorizer());
   }
 
   @Override
   public void watchAdmissionManifests(
       Path directory, List<String> kinds, Consumer<List<ObjectValue>> listener)
       throws SpiException {
-    if (admission.isEmpty()) {
-      PluginContext.super.watchAdmissionManifests(directory, kinds, listener);
-      return;
-    }
     ConfigurationMetrics metrics =
         runtime.configurationMetrics(
-            "manifest_admission", "plugin", AdmissionChain.metricsName(instanceName));
-    new AdmissionManifestDirectory(directory, kinds, admission.get().builtIn(), metrics)
+            "manifest_admission", "plugin", AdmissionChain.metricsName(identity.name()));
+    new AdmissionManifestDirectory(directory, kinds, server.api().builtIn(), metrics)
         .watch(runtime.fileWatcher(), listener);
   }
 
   @Override
   public ExpressionCompiler expressions(Map<String, ExpressionType> variables) {
-    return new PluginExpressionCompiler(kubernetesFeatures.version(), variables);
+    return new PluginExpressionCompiler(kubernetesFeatures().version(), variables);
   }
 
   @Override
   public DeviceSelector deviceSelector(String expression) throws SpiException {
-    return new CompiledDeviceSelector(kubernetesFeatures.version(), expression);
+    return new CompiledDeviceSelector(kubernetesFeatures().version(), expression);
   }
 
   @Override
   public Informer informer(GroupVersionResource resource) {
-    return controllers
-        .map(services -> services.informers().apply(resource))
-        .orElseGet(() -> PluginContext.super.informer(resource));
+    return access.informers().apply(resource);
   }
 
   @Override
   public List<ApiResource> apiResources() {
-    return controllers
-        .map(services -> services.resources().get())
-        .orElseGet(PluginContext.super::apiResources);
+    return ApiResources.of(server.api().catalog().get());
   }
 
   @Override
@@ -332,7 +305,7 @@ final class ExtensionContext implements PluginContext {
   @Override
   public <T> Supplier<T> watchFiles(List<Path> files, FileLoader<T> loader) throws SpiException {
     Supplier<T> value = runtime.fileWatcher().watch(files, loader);
-    onWatch.accept(value);
+    access.scope().onClose(() -> runtime.fileWatcher().unwatch(value));
     return value;
   }
 

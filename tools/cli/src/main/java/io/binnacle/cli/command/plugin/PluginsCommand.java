@@ -1,4 +1,4 @@
-package io.binnacle.cli.command.server;
+package io.binnacle.cli.command.plugin;
 
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TextTable;
@@ -19,7 +19,8 @@ public final class PluginsCommand {
 
   public static int run(CommandCall call) throws SpiException {
     try (PluginRegistry plugins = call.loadPlugins()) {
-      EnabledExtensions enabledExtensions = EnabledExtensions.of(call.configuration());
+      EnabledExtensions enabledExtensions =
+          EnabledExtensions.of(call.configuration()).withDefaultsOf(plugins, call.configuration());
       TextTable table = new TextTable();
       table.add("NAME", "VERSION", "OFFERS", "SOURCE");
       for (LoadedPlugin plugin : dropInsFirst(plugins.plugins())) {
@@ -46,8 +47,6 @@ public final class PluginsCommand {
   }
 
   private static List<LoadedPlugin> dropInsFirst(List<LoadedPlugin> plugins) {
-    return plugins.stream()
-        .sorted(Comparator.comparing(plugin -> plugin.source().equals(LoadedPlugin.BUILT_IN)))
-        .toList();
+    return plugins.stream().sorted(Comparator.comparing(LoadedPlugin::isBuiltIn)).toList();
   }
 }

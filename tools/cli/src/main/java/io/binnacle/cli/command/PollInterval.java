@@ -1,11 +1,11 @@
-package io.binnacle.cli.command.cluster;
+package io.binnacle.cli.command;
 
 import io.binnacle.cli.client.ClientException;
 import java.time.Duration;
 
 /// The pause between two requests for the progress of a server's work.
-record PollInterval(Duration length) {
-  void await() throws ClientException {
+public record PollInterval(Duration length) {
+  public void await() throws ClientException {
     try {
       Thread.sleep(length);
     } catch (InterruptedException e) {

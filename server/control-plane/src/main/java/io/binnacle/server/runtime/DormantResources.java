@@ -1,4 +1,4 @@
-package io.binnacle.server.storage;
+package io.binnacle.server.runtime;
 
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.kernel.catalog.ResourceCatalog;
