@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mvcc</artifactId>
-  <description>The multi-version state that stores keep in memory, and the memory store</description>
+  <description>What the stores share, the memory store, and the store on a storage engine</description>
 
   <properties>
     <skipTests>${unit-tests.in-build}</skipTests>
@@ -24,6 +24,14 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>apimachinery</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>threads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -29,9 +29,7 @@ public interface PeerNetwork {
   /// node's own.
   ///
   /// @since 1.3
-  default List<String> peerAddresses() {
-    return List.of();
-  }
+  List<String> peerAddresses();
 
   /// How this node enters the cluster. Ignored when the extension already has the data of a
   /// cluster: it then continues as the same member.
@@ -43,26 +41,20 @@ public interface PeerNetwork {
   /// eight hexadecimal digits.
   ///
   /// @since 1.6
-  default Map<String, String> founders() {
-    return Map.of();
-  }
+  Map<String, String> founders();
 
   /// Whether an extension without data takes this node's id among the [#founders]. False once
   /// [#setMemberId] has been called in any run: a member that has lost its data has forgotten its
   /// votes, and must join under a new id.
   ///
   /// @since 1.6
-  default boolean isNewFounder() {
-    return false;
-  }
+  boolean isNewFounder();
 
   /// Whether a joining node replaces a member of the same name, provided that this member does not
   /// respond. Otherwise such a member prevents the join.
   ///
   /// @since 1.6
-  default boolean replacesLostMember() {
-    return false;
-  }
+  boolean replacesLostMember();
 
   /// Returns the context for mutual TLS with this node's peer certificate. A handshake succeeds
   /// only with a peer that presents a valid peer certificate of this cluster; servers must set
@@ -81,14 +73,12 @@ public interface PeerNetwork {
   ///
   /// @throws SpiException when a certificate with the id cannot be created
   /// @since 1.2
-  default void setMemberId(String id) throws SpiException {}
+  void setMemberId(String id) throws SpiException;
 
   /// Returns the id of the member at the other end, from its certificate.
   ///
   /// @return the id; empty if this network does not certify ids
   /// @throws SSLPeerUnverifiedException when the other end presented no peer certificate with an id
   /// @since 1.2
-  default Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException {
-    return Optional.empty();
-  }
+  Optional<String> peerMemberId(SSLSession session) throws SSLPeerUnverifiedException;
 }

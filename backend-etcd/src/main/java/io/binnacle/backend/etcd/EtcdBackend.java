@@ -260,6 +260,10 @@ final class EtcdBackend implements StorageBackend, Checkable {
     this.isStalled = isStalled;
   }
 
+  /// The threads of this store only wait for etcd.
+  @Override
+  public void awaitProgress() {}
+
   @Override
   public StorageHealth health() {
     Session current = session;
@@ -277,6 +281,6 @@ final class EtcdBackend implements StorageBackend, Checkable {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.DURABLE, Capability.SNAPSHOTS);
+    return Set.of(Capability.DURABLE);
   }
 }

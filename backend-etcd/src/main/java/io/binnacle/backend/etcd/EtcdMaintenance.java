@@ -3,23 +3,23 @@ package io.binnacle.backend.etcd;
 import io.binnacle.backend.etcd.client.EtcdClient;
 import io.binnacle.backend.etcd.client.Rpc;
 import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.BackupWriter;
 import io.binnacle.mvcc.EntryTree;
+import io.binnacle.mvcc.LeaseTable;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
 import io.binnacle.spi.value.Bytes;
 import io.etcd.jetcd.api.CompactionRequest;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +33,6 @@ final class EtcdMaintenance implements Maintenance {
   private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration DEFRAGMENT_TIMEOUT = Duration.ofHours(1);
-
-  /// The TTL in a snapshot of a lease that has ended since the snapshot's revision.
-  private static final long ENDED_LEASE_MILLIS = 1000;
 
   private final EtcdBackend backend;
   private final ServerDirectory directory;
@@ -78,7 +75,7 @@ final class EtcdMaintenance implements Maintenance {
   /// Streams the values, because a server backs itself up unasked and has no heap for a second
   /// copy. An output that is slower than the retained history fails with `COMPACTED`.
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     Session session = backend.session();
     long revision = session.store().revision(Consistency.LINEARIZABLE);
     SortedMap<Long, Long> leases = new TreeMap<>();
@@ -92,16 +89,11 @@ final class EtcdMaintenance implements Maintenance {
             entry -> {
               count.incrementAndGet();
               if (entry.leaseId() != 0) {
-                leases.putIfAbsent(entry.leaseId(), ENDED_LEASE_MILLIS);
+                leases.putIfAbsent(entry.leaseId(), LeaseTable.ENDED_LEASE_MILLIS);
               }
             });
-    try {
-      BackupWriter writer = new BackupWriter(out, revision, leases, count.get());
-      session.store().scan(revision, /* keysOnly= */ false, writer::add);
-      writer.finish();
-    } catch (IOException e) {
-      throw new StorageException(Code.CLOSED, "cannot write the snapshot: " + e.getMessage(), e);
-    }
+    sink.begin(new SnapshotHeader(revision, leases, count.get()));
+    session.store().scan(revision, /* keysOnly= */ false, sink::add);
     return revision;
   }
 
@@ -112,9 +104,9 @@ final class EtcdMaintenance implements Maintenance {
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     // A damaged backup fails here, before anything is written.
-    Backup backup = Backup.read(in);
+    Backup backup = Backup.read(source);
     try (EtcdClient client = backend.connect()) {
       ServerIdentity self = backend.identity();
       directory.save(self, new Restore(client, backend.layout(), backup, revisionBump).run(self));

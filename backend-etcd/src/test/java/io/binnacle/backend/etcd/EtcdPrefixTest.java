@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.etcd.client.EtcdClient;
 import io.binnacle.backend.etcd.client.Rpc;
 import io.binnacle.spi.SpiException;
@@ -105,12 +107,14 @@ class EtcdPrefixTest {
 
   private static byte[] snapshot(EtcdBackend store) throws StorageException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    store.maintenance().snapshot(out);
+    BackupWriter.write(out, store.maintenance()::snapshot);
     return out.toByteArray();
   }
 
   private void restore(String server, String prefix, byte[] snapshot) throws StorageException {
-    store(server, prefix).maintenance().restore(new ByteArrayInputStream(snapshot), 1000);
+    store(server, prefix)
+        .maintenance()
+        .restore(BackupReader.open(new ByteArrayInputStream(snapshot)), 1000);
   }
 
   @Test

@@ -3,15 +3,17 @@ package io.binnacle.backend.h2;
 import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Journal;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.files.Fsync;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.LiveDataQuota;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
-import io.binnacle.spi.storage.StorageException;
+import io.binnacle.mvcc.commit.HistorySize;
+import io.binnacle.mvcc.commit.LocalState;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.RowHistory;
+import io.binnacle.mvcc.commit.StoreMutation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,54 +33,29 @@ final class Engine {
 
   private final Tables tables;
   private final Journal journal;
-  private final RevisionTimeline timeline;
   private final JournalApplier applier;
-  private final CommitWriter writer;
-  private final H2Leases leases;
-  private final LiveDataQuota storageQuota;
-  private final HistorySize historySize;
+  private final JournalLog log;
+  private final LocalState state;
 
-  Engine(
-      Tables tables,
-      Journal journal,
-      RevisionTimeline timeline,
-      JournalApplier applier,
-      CommitWriter writer,
-      H2Leases leases,
-      LiveDataQuota storageQuota,
-      HistorySize historySize) {
+  private Engine(
+      Tables tables, Journal journal, JournalApplier applier, JournalLog log, LocalState state) {
     this.tables = tables;
     this.journal = journal;
-    this.timeline = timeline;
     this.applier = applier;
-    this.writer = writer;
-    this.leases = leases;
-    this.storageQuota = storageQuota;
-    this.historySize = historySize;
+    this.log = log;
+    this.state = state;
   }
 
-  HistorySize historySize() {
-    return historySize;
+  LocalState state() {
+    return state;
   }
 
-  H2Leases leases() {
-    return leases;
-  }
-
-  CommitWriter writer() {
-    return writer;
+  JournalLog log() {
+    return log;
   }
 
   JournalApplier applier() {
     return applier;
-  }
-
-  RevisionTimeline timeline() {
-    return timeline;
-  }
-
-  LiveDataQuota storageQuota() {
-    return storageQuota;
   }
 
   Tables tables() {
@@ -99,7 +76,7 @@ final class Engine {
         new RevisionTimeline(
             new StoreRevision(recovery.revision, recovery.state, List.of()),
             recovery.compactedRevision,
-            new TableHistory(tables, largeValues));
+            new RowHistory(new TableChanges(tables), largeValues::offload));
     JournalApplier applier =
         new JournalApplier(
             tables,
@@ -109,24 +86,19 @@ final class Engine {
             recovery.compactedRevision,
             recovery.cleanedRevision);
     LiveDataQuota storageQuota = new LiveDataQuota(recovery.state, recovery.quota);
-    CommitWriter writer =
-        new CommitWriter(
-            journal,
-            timeline,
-            applier,
-            value -> largeValues.offloadNew(value, storageQuota.used()),
+    JournalLog log = new JournalLog(journal, applier);
+    LocalState state =
+        new LocalState(
+            new LocalState.Loaded(
+                timeline,
+                recovery.leases,
+                recovery.lastLeaseId,
+                storageQuota,
+                recovery.historySize),
+            log,
+            (_, _, value) -> largeValues.offloadNew(value, storageQuota.used()),
             whenFailed);
-    H2Leases leases = new H2Leases(writer, recovery.leases, recovery.lastLeaseId, recovery.state);
-    HistorySize historySize = recovery.historySize;
-    writer.whenDurable(
-        revisions -> {
-          leases.updateAttachedKeys(revisions);
-          storageQuota.addChanges(revisions);
-          historySize.addChanges(revisions);
-          historySize.forgetUpTo(timeline.compactedRevision());
-        });
-    return new Engine(
-        tables, journal, timeline, applier, writer, leases, storageQuota, historySize);
+    return new Engine(tables, journal, applier, log, state);
   }
 
   /// Opens the store in a directory: reads the tables, then the frames of the journal that are not
@@ -184,14 +156,11 @@ final class Engine {
 
   void start() {
     applier.start();
-    writer.start();
-    leases.start();
+    state.start();
   }
 
   void close() throws IOException {
-    leases.close();
-    writer.close();
-    timeline.close(RevisionTimeline.closedException());
+    state.close();
     applier.close();
     tables.close();
     journal.close();
@@ -199,17 +168,10 @@ final class Engine {
 
   /// Closes the files without finishing pending work, as if the process had been killed.
   void abandon() throws IOException {
-    leases.close();
-    writer.close();
-    timeline.close(RevisionTimeline.closedException());
+    state.close();
     applier.abandon();
     tables.abandon();
     journal.close();
-  }
-
-  /// Throws the reason if the store no longer serves.
-  void checkServing() throws StorageException {
-    writer.checkServing();
   }
 
   /// The state of the store, rebuilt while the files are read.

@@ -4,8 +4,8 @@ import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.mvcc.ForwardingLeases;
 import io.binnacle.mvcc.HistoryCompaction;
 import io.binnacle.mvcc.HistoryLimits;
-import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.commit.LocalStore;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.Leases;
@@ -31,8 +31,8 @@ final class H2Backend implements StorageBackend {
 
   private final Path directory;
   private final BiConsumer<String, Throwable> whenFailed;
-  private final RecentLatencies commitLatencies = new RecentLatencies();
-  private final H2Store store = new H2Store(this, commitLatencies);
+
+  private final LocalStore store = new LocalStore(() -> engine().state());
   private final H2Maintenance maintenance;
   private final HistoryCompaction compaction;
   private final AtomicReference<Optional<Engine>> running = new AtomicReference<>(Optional.empty());
@@ -44,12 +44,12 @@ final class H2Backend implements StorageBackend {
   H2Backend(Path directory, HistoryLimits history, BiConsumer<String, Throwable> whenFailed) {
     this.directory = directory;
     this.whenFailed = whenFailed;
-    this.maintenance = new H2Maintenance(this, directory, commitLatencies);
+    this.maintenance = new H2Maintenance(this, directory);
     this.compaction = HistoryCompaction.withByteLimit(this, history, this::oldestRevisionWithin);
   }
 
   private long oldestRevisionWithin(long bytes) {
-    return running.get().map(engine -> engine.historySize().oldestWithin(bytes)).orElse(0L);
+    return running.get().map(engine -> engine.state().oldestRevisionWithin(bytes)).orElse(0L);
   }
 
   @Override
@@ -104,7 +104,7 @@ final class H2Backend implements StorageBackend {
 
   @Override
   public Leases leases() {
-    return new ForwardingLeases(() -> openEngine().leases());
+    return new ForwardingLeases(() -> openEngine().state().leases());
   }
 
   @Override
@@ -121,9 +121,13 @@ final class H2Backend implements StorageBackend {
   public void awaitProgress() throws InterruptedException {
     Optional<Engine> engine = running.get();
     if (engine.isPresent()) {
-      engine.get().writer().awaitProgress();
+      engine.get().log().awaitProgress();
     }
   }
+
+  /// There is no other server that could lead.
+  @Override
+  public void setStalled(boolean isStalled) {}
 
   @Override
   public StorageHealth health() {
@@ -131,13 +135,10 @@ final class H2Backend implements StorageBackend {
     if (engine.isEmpty()) {
       return StorageHealth.down(isClosed ? "the store is closed" : "the store is starting");
     }
-    Optional<StorageException> stopCause = engine.get().writer().stopCause();
-    if (stopCause.isPresent()) {
-      return StorageHealth.down(String.valueOf(stopCause.get().getMessage()));
-    }
+    StorageHealth health = engine.get().state().health();
     Optional<IOException> problem = engine.get().applier().problem();
-    if (problem.isEmpty()) {
-      return StorageHealth.serving();
+    if (!health.writable() || problem.isEmpty()) {
+      return health;
     }
     // The store still serves: the journal has the changes that the tables lack.
     boolean readable = true;
@@ -153,12 +154,12 @@ final class H2Backend implements StorageBackend {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.DURABLE, Capability.SNAPSHOTS);
+    return Set.of(Capability.DURABLE);
   }
 
   Engine engine() throws StorageException {
     Engine engine = openEngine();
-    engine.checkServing();
+    engine.state().checkServing();
     return engine;
   }
 

@@ -1,34 +1,30 @@
 package io.binnacle.backend.h2;
 
 import io.binnacle.backend.h2.log.Journal;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.files.Fsync;
 import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.RecentLatencies;
-import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreErrors;
-import io.binnacle.mvcc.StoreRevision;
-import io.binnacle.spi.storage.Deadline;
+import io.binnacle.mvcc.commit.Row;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
-final class H2Maintenance implements Maintenance {
+final class H2Maintenance implements Maintenance, Maintenance.Verification, Maintenance.Purging {
   /// A row's ID has 43 bits for its revision. The rest of them are for later writes.
   private static final long MAX_RESTORED_REVISION = 8_000_000_000_000L;
 
@@ -37,57 +33,31 @@ final class H2Maintenance implements Maintenance {
 
   private final H2Backend backend;
   private final Path directory;
-  private final RecentLatencies commitLatencies;
 
-  H2Maintenance(H2Backend backend, Path directory, RecentLatencies commitLatencies) {
+  H2Maintenance(H2Backend backend, Path directory) {
     this.backend = backend;
     this.directory = directory;
-    this.commitLatencies = commitLatencies;
   }
 
   @Override
   public void compact(long revision) throws StorageException {
-    Engine engine = backend.engine();
-    RevisionTimeline timeline = engine.timeline();
-    engine
-        .writer()
-        .write(
-            batch -> {
-              if (revision > batch.newest().number()) {
-                timeline.checkReadable(revision); // Fails: there is no such revision yet.
-              }
-              if (revision > timeline.compactedRevision()) {
-                batch.add(
-                    new StoreMutation.HistoryCompacted(revision),
-                    () -> timeline.compactTo(revision));
-              }
-              return true;
-            },
-            Deadline.usual());
+    backend.engine().state().compact(revision);
   }
 
   @Override
   public long compactedRevision() throws StorageException {
-    return backend.engine().timeline().compactedRevision();
+    return backend.engine().state().timeline().compactedRevision();
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
-    Engine engine = backend.engine();
-    StoreRevision newest = engine.timeline().newest();
-    try {
-      Backup.write(newest, engine.leases().ttls(), out);
-      return newest.number();
-    } catch (IOException e) {
-      throw new StorageException(
-          StorageException.Code.TIMEOUT, "the backup could not be written: " + e.getMessage(), e);
-    }
+  public long snapshot(SnapshotSink sink) throws StorageException {
+    return backend.engine().state().snapshot(sink);
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     backend.checkNotStarted();
-    Backup backup = Backup.read(in);
+    Backup backup = Backup.read(source);
     List<Entry> byRevision = new ArrayList<>(backup.entries());
     byRevision.sort(Comparator.comparingLong(Entry::modRevision).thenComparing(Entry::key));
     List<Row> rows = new ArrayList<>(byRevision.size());
@@ -137,19 +107,24 @@ final class H2Maintenance implements Maintenance {
   }
 
   @Override
+  public Optional<Verification> verification() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Optional<Purging> purging() {
+    return Optional.of(this);
+  }
+
+  @Override
   public StorageStatus status() throws StorageException {
     Engine engine = backend.engine();
-    StoreRevision newest = engine.timeline().newest();
     try {
-      return new StorageStatus(
-          newest.number(),
-          engine.timeline().compactedRevision(),
-          newest.state().size(),
-          engine.tables().bytesOnDisk() + engine.journal().bytesOnDisk(),
-          engine.storageQuota().used(),
-          engine.storageQuota().limit(),
-          engine.writer().syncLatencies().median(),
-          commitLatencies.median());
+      return engine
+          .state()
+          .status(
+              engine.tables().bytesOnDisk() + engine.journal().bytesOnDisk(),
+              engine.log().syncLatency());
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.CORRUPT,
@@ -181,7 +156,7 @@ final class H2Maintenance implements Maintenance {
           throw new StorageException(
               StorageException.Code.TIMEOUT, "the tables do not have all changes yet");
         }
-        quota(engine.storageQuota().limit()); // Writes a frame, and changes nothing.
+        quota(engine.state().quota().limit()); // Writes a frame, and changes nothing.
         StoreErrors.pause(PURGE_PAUSE_MILLIS, StorageException.Code.TIMEOUT, "interrupted");
       } while (engine.journal().firstFrame() <= last
           || engine.tables().metadata().cleanedRevision() < compactedRevision());
@@ -194,21 +169,11 @@ final class H2Maintenance implements Maintenance {
 
   @Override
   public StoreHash hash(long revision) throws StorageException {
-    RevisionTimeline timeline = backend.engine().timeline();
-    return new StoreHash(revision, timeline.compactedRevision(), timeline.at(revision).hash());
+    return backend.engine().state().hash(revision);
   }
 
   @Override
   public void quota(long bytes) throws StorageException {
-    Engine engine = backend.engine();
-    engine
-        .writer()
-        .write(
-            batch -> {
-              batch.add(
-                  new StoreMutation.QuotaSet(bytes), () -> engine.storageQuota().setLimit(bytes));
-              return true;
-            },
-            Deadline.usual());
+    backend.engine().state().setQuota(bytes);
   }
 }

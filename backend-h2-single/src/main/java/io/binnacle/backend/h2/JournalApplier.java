@@ -2,9 +2,9 @@ package io.binnacle.backend.h2;
 
 import io.binnacle.backend.h2.log.Frame;
 import io.binnacle.backend.h2.log.Journal;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.RevisionTimeline;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.threads.Uninterruptibly;
 import java.io.IOException;
 import java.util.ArrayDeque;

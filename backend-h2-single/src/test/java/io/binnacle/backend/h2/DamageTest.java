@@ -63,7 +63,7 @@ class DamageTest {
     H2Backend store = new H2Backend(restored, HistoryLimits.NONE, (_, _) -> {});
 
     assertThatThrownBy(store::start).hasMessageContaining("a restore or import has not finished");
-    assertThat(store.maintenance().verify())
+    assertThat(store.maintenance().verification().orElseThrow().verify())
         .singleElement()
         .asString()
         .contains("a restore or import has not finished");
@@ -201,7 +201,11 @@ class DamageTest {
   private List<String> damages() throws IOException, SpiException {
     Map<String, String> before = contents();
     List<String> damages =
-        new H2Backend(directory, HistoryLimits.NONE, (reason, cause) -> {}).maintenance().verify();
+        new H2Backend(directory, HistoryLimits.NONE, (reason, cause) -> {})
+            .maintenance()
+            .verification()
+            .orElseThrow()
+            .verify();
     assertThat(contents()).isEqualTo(before);
     return damages;
   }

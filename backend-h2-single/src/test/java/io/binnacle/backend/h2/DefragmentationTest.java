@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.backend.h2.log.Frame;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

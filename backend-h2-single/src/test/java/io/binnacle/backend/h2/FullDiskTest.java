@@ -67,7 +67,7 @@ class FullDiskTest {
     assertAllThere(store);
     store.close();
 
-    assertThat(backend().maintenance().verify()).isEmpty();
+    assertThat(backend().maintenance().verification().orElseThrow().verify()).isEmpty();
     H2Backend again = open();
     assertAllThere(again);
     again.close();

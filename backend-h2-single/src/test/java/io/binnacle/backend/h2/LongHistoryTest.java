@@ -2,9 +2,10 @@ package io.binnacle.backend.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.backend.h2.log.Row;
 import io.binnacle.backend.h2.sql.Tables;
 import io.binnacle.mvcc.HistoryLimits;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.RowHistory;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -42,8 +43,8 @@ class LongHistoryTest {
       newest = put(store, A);
     }
     long threeVersions = 3L * (A.length() + VALUE_BYTES);
-    assertThat(store.engine().historySize().oldestWithin(3 * threeVersions)).isZero();
-    assertThat(store.engine().historySize().oldestWithin(threeVersions)).isEqualTo(newest - 3);
+    assertThat(store.engine().state().oldestRevisionWithin(3 * threeVersions)).isZero();
+    assertThat(store.engine().state().oldestRevisionWithin(threeVersions)).isEqualTo(newest - 3);
     store.close();
 
     H2Backend limited = open(new HistoryLimits(Duration.ofHours(12), 0, threeVersions));
@@ -64,14 +65,14 @@ class LongHistoryTest {
     store.close();
 
     try (Tables tables = Tables.open(directory)) {
-      Tables.Changes ofOneKey = tables.changes(KeyRange.single(A), 0, last, Long.MAX_VALUE);
+      RowHistory.Changes ofOneKey = tables.changes(KeyRange.single(A), 0, last, Long.MAX_VALUE);
       assertThat(rows(ofOneKey).map(Row::revision)).containsExactly(first, last);
       assertThat(ofOneKey.rows().getLast().previous().map(Row::revision)).contains(first);
       assertThat(
               rows(tables.changes(KeyRange.all().from(B), 0, last, Long.MAX_VALUE)).map(Row::key))
           .containsExactly(B, LAST);
 
-      Tables.Changes limited = tables.changes(KeyRange.all(), 0, last, 1);
+      RowHistory.Changes limited = tables.changes(KeyRange.all(), 0, last, 1);
       assertThat(rows(limited).map(Row::key)).containsExactly(A, B);
       assertThat(limited.end()).isEqualTo(first);
     }
@@ -98,8 +99,8 @@ class LongHistoryTest {
     restarted.close();
   }
 
-  private static Stream<Row> rows(Tables.Changes changes) {
-    return changes.rows().stream().map(Tables.RowWithPrevious::row);
+  private static Stream<Row> rows(RowHistory.Changes changes) {
+    return changes.rows().stream().map(RowHistory.RowWithPrevious::row);
   }
 
   private H2Backend open(HistoryLimits limits) throws SpiException {

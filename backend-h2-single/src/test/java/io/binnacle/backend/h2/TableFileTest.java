@@ -3,9 +3,9 @@ package io.binnacle.backend.h2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.h2.log.Frame;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.h2.sql.Tables;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;
 import java.io.IOException;

@@ -170,6 +170,10 @@ final class PostgresBackend implements StorageBackend, Checkable {
     this.isStalled = isStalled;
   }
 
+  /// The threads of this store only wait for the database.
+  @Override
+  public void awaitProgress() {}
+
   @Override
   public StorageHealth health() {
     return election.health();
@@ -182,6 +186,6 @@ final class PostgresBackend implements StorageBackend, Checkable {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.DURABLE, Capability.SNAPSHOTS);
+    return Set.of(Capability.DURABLE);
   }
 }

@@ -3,19 +3,20 @@ package io.binnacle.backend.postgres;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /// Compaction, snapshots and status. Thread-safe, but only one thread may call [#compactOld].
-final class PostgresMaintenance implements Maintenance {
+final class PostgresMaintenance implements Maintenance, Maintenance.RevisionRepair {
   /// The time for work that reads or writes the whole store.
   private static final Duration LONG = Duration.ofHours(1);
 
@@ -82,11 +83,11 @@ final class PostgresMaintenance implements Maintenance {
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     return database.read(
         Deadline.after(LONG),
         (transaction, state) -> {
-          Snapshots.write(transaction, state, out);
+          Snapshots.write(transaction, state, sink);
           return state.revision();
         });
   }
@@ -94,7 +95,7 @@ final class PostgresMaintenance implements Maintenance {
   /// One transaction. If the database already has the entries that it would write, it only raises
   /// the revision, so that a command that was interrupted after the commit can be repeated.
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     offline(
         () -> {
           boolean hasMarked = database.open(directory, PostgresMaintenance::markIfEmpty);
@@ -103,7 +104,7 @@ final class PostgresMaintenance implements Maintenance {
                 database.write(
                     Deadline.after(LONG),
                     (transaction, state) -> {
-                      fill(transaction, state, in, revisionBump);
+                      fill(transaction, state, source, revisionBump);
                       return state.cluster();
                     });
             directory.recordStore(storeId);
@@ -129,16 +130,17 @@ final class PostgresMaintenance implements Maintenance {
     return true;
   }
 
-  private static void fill(Transaction transaction, State state, InputStream in, long revisionBump)
+  private static void fill(
+      Transaction transaction, State state, SnapshotSource source, long revisionBump)
       throws SQLException, StorageException {
     if (hasServers(transaction)) {
       throw occupied("that a running server uses");
     }
     if (isEmpty(transaction, state)) {
-      Snapshots.restore(transaction, in, revisionBump);
+      Snapshots.restore(transaction, source, revisionBump);
     } else {
       long restored =
-          Snapshots.restoredRevision(transaction, state, in)
+          Snapshots.restoredRevision(transaction, state, source)
               .orElseThrow(() -> occupied("with other data"));
       setRevision(transaction, Math.max(state.revision(), restored + revisionBump));
     }
@@ -204,6 +206,11 @@ final class PostgresMaintenance implements Maintenance {
         "the database contains a store "
             + how
             + "; specify an empty database or schema in storage.postgres.url");
+  }
+
+  @Override
+  public Optional<RevisionRepair> revisionRepair() {
+    return Optional.of(this);
   }
 
   @Override

@@ -7,16 +7,22 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
 import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +66,12 @@ class LostCommitsTest {
   }
 
   private long bump() throws StorageException {
-    return servers.create(config, "a").maintenance().bumpRevision(BUMP);
+    return servers
+        .create(config, "a")
+        .maintenance()
+        .revisionRepair()
+        .orElseThrow()
+        .bumpRevision(BUMP);
   }
 
   @Test
@@ -110,11 +121,16 @@ class LostCommitsTest {
     PostgresBackend source = servers.start(TestDatabase.newSchema(), "source");
     writeTwice(source);
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    source.maintenance().snapshot(snapshot);
-    InputStream interrupted =
-        new ByteArrayInputStream(new byte[0]) {
+    BackupWriter.write(snapshot, source.maintenance()::snapshot);
+    SnapshotSource interrupted =
+        new SnapshotSource() {
           @Override
-          public synchronized int read(byte[] buffer, int offset, int length) {
+          public SnapshotHeader header() {
+            return new SnapshotHeader(2, new TreeMap<>(), 1);
+          }
+
+          @Override
+          public Optional<Entry> next() {
             throw new IllegalStateException("killed");
           }
         };
@@ -126,7 +142,7 @@ class LostCommitsTest {
     servers
         .create(config, "a")
         .maintenance()
-        .restore(new ByteArrayInputStream(snapshot.toByteArray()), 0);
+        .restore(BackupReader.open(new ByteArrayInputStream(snapshot.toByteArray())), 0);
     assertThat(get(servers.start(config, "b"), "/kept")).contains("1");
   }
 }

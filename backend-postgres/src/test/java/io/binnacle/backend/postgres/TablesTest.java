@@ -6,6 +6,8 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.value.Bytes;
@@ -101,13 +103,17 @@ class TablesTest {
   void aSnapshotIsNotRestoredOverData() throws Exception {
     PostgresBackend backend = servers.start(config, "a");
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    backend.maintenance().snapshot(snapshot);
+    BackupWriter.write(snapshot, backend.maintenance()::snapshot);
     put(backend, "/key", "1");
     backend.close();
 
     PostgresBackend other = servers.create(config, "b");
     assertThatThrownBy(
-            () -> other.maintenance().restore(new ByteArrayInputStream(snapshot.toByteArray()), 0))
+            () ->
+                other
+                    .maintenance()
+                    .restore(
+                        BackupReader.open(new ByteArrayInputStream(snapshot.toByteArray())), 0))
         .hasMessageContaining("the database contains a store with other data");
     assertThat(get(servers.start(config, "a"), "/key")).contains("1");
   }
@@ -117,7 +123,7 @@ class TablesTest {
     PostgresBackend source = servers.start(TestDatabase.newSchema(), "source");
     put(source, "/key", "1");
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    long revision = source.maintenance().snapshot(snapshot);
+    long revision = BackupWriter.write(snapshot, source.maintenance()::snapshot);
 
     restore(snapshot, 100);
     restore(snapshot, 100);
@@ -131,7 +137,7 @@ class TablesTest {
     servers
         .create(config, "a")
         .maintenance()
-        .restore(new ByteArrayInputStream(snapshot.toByteArray()), revisionBump);
+        .restore(BackupReader.open(new ByteArrayInputStream(snapshot.toByteArray())), revisionBump);
   }
 
   @Test

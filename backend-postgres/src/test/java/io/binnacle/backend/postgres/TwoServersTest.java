@@ -17,6 +17,8 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Lease;
 import io.binnacle.spi.storage.ReadOptions;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSink;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageException.Code;
@@ -26,8 +28,6 @@ import io.binnacle.testing.Polling;
 import io.binnacle.testing.PostgresServer;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -203,10 +203,13 @@ class TwoServersTest {
     CountDownLatch blocked = new CountDownLatch(config.connections());
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < config.connections(); i++) {
-        OutputStream stalled =
-            new ByteArrayOutputStream() {
+        SnapshotSink stalled =
+            new SnapshotSink() {
               @Override
-              public void flush() {
+              public void add(Entry entry) {}
+
+              @Override
+              public void begin(SnapshotHeader header) {
                 blocked.countDown();
                 release.join();
               }

@@ -215,8 +215,8 @@ final class RaftBackend implements StorageBackend {
   @Override
   public Set<Capability> capabilities() {
     return network.isEmpty()
-        ? Set.of(Capability.DURABLE, Capability.SNAPSHOTS)
-        : Set.of(Capability.DURABLE, Capability.SNAPSHOTS, Capability.REPLICATED);
+        ? Set.of(Capability.DURABLE)
+        : Set.of(Capability.DURABLE, Capability.REPLICATED);
   }
 
   /// Returns the oldest revision for which there is space; 0 for all.

@@ -1,13 +1,12 @@
 package io.binnacle.backend.raft;
 
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.peer.BackupRestore;
 import io.binnacle.backend.raft.peer.RaftMember;
 import io.binnacle.backend.raft.peer.StoppedMember;
 import io.binnacle.backend.raft.peer.repair.StoreVerifier;
 import io.binnacle.backend.raft.value.OpenValueFiles;
-import io.binnacle.files.DirectorySize;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.RevisionTimeline;
 import io.binnacle.mvcc.StoreRevision;
@@ -16,19 +15,25 @@ import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Compaction, backups, verification, status and quota of the store. Thread-safe.
-final class RaftMaintenance implements Maintenance {
+final class RaftMaintenance
+    implements Maintenance,
+        Maintenance.Verification,
+        Maintenance.Scrubbing,
+        Maintenance.Recovery,
+        Maintenance.Purging {
   private final RaftBackend backend;
   private final Path directory;
   private final RecentLatencies commitLatencies;
@@ -57,26 +62,18 @@ final class RaftMaintenance implements Maintenance {
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     RaftMember member = backend.member();
     member.requests().awaitAcknowledged(Deadline.usual());
     StoreRevision newest = member.stateMachine().timeline().newest();
-    try {
-      Backup.write(newest, member.stateMachine().leaseTtls(), out);
-      return newest.number();
-    } catch (IOException e) {
-      throw new StorageException(
-          StorageException.Code.TIMEOUT, "the backup could not be written: " + e.getMessage(), e);
-    } catch (UncheckedIOException e) {
-      throw StorageException.unreadableValue(e);
-    }
+    return newest.snapshot(member.stateMachine().leaseTtls(), sink);
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     backend.checkNotStarted();
     try {
-      BackupRestore.saveBackup(directory, in, revisionBump);
+      BackupRestore.saveBackup(directory, source, revisionBump);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.NO_SPACE, "the backup cannot be restored: " + e.getMessage(), e);
@@ -110,19 +107,19 @@ final class RaftMaintenance implements Maintenance {
   }
 
   @Override
-  public Salvage salvage(OutputStream out) throws StorageException {
-    return salvage(out, /* acceptsLosses= */ false).state();
+  public Salvage salvage(SnapshotSink sink) throws StorageException {
+    return salvage(sink, /* acceptsLosses= */ false).state();
   }
 
   @Override
-  public LastGoodState salvageLastGoodState(OutputStream out) throws StorageException {
-    return salvage(out, /* acceptsLosses= */ true);
+  public LastGoodState salvageLastGoodState(SnapshotSink sink) throws StorageException {
+    return salvage(sink, /* acceptsLosses= */ true);
   }
 
-  private LastGoodState salvage(OutputStream out, boolean acceptsLosses) throws StorageException {
+  private LastGoodState salvage(SnapshotSink sink, boolean acceptsLosses) throws StorageException {
     backend.checkNotStarted();
     try {
-      return StoppedMember.salvage(directory, out, acceptsLosses);
+      return StoppedMember.salvage(directory, sink, acceptsLosses);
     } catch (IOException e) {
       throw new StorageException(
           StorageException.Code.TIMEOUT, "cannot copy the member's data: " + e.getMessage(), e);
@@ -140,6 +137,26 @@ final class RaftMaintenance implements Maintenance {
       throw new StorageException(
           StorageException.Code.NO_SPACE, "cannot create the new cluster: " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public Optional<Verification> verification() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Optional<Scrubbing> scrubbing() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Optional<Recovery> recovery() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Optional<Purging> purging() {
+    return Optional.of(this);
   }
 
   @Override

@@ -48,14 +48,6 @@ final class RaftMembership implements Membership {
         .orElse(Map.of());
   }
 
-  /// Always fails: members of this store add themselves, since each one generates its own id.
-  @Override
-  public void addLearner(String id, String address) throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED,
-        "members cannot be added directly; start the new server with --join and a join token");
-  }
-
   @Override
   public void promote(String id) throws StorageException {
     change(new MemberChange.Promote(id));

@@ -113,7 +113,10 @@ record DamageCase(Role role, StoreFile file, FileDamage damage, State state, Seq
       members.start(victim);
     } else if (random.nextBoolean()) {
       // Otherwise the sequel comes before the scrubber does.
-      supervise(members, victim, () -> members.member(victim).maintenance().scrub());
+      supervise(
+          members,
+          victim,
+          () -> members.member(victim).maintenance().scrubbing().orElseThrow().scrub());
     }
     Bytes value = cluster.randomValue();
     supervise(members, victim, () -> cluster.put("/after-damage", value));
@@ -132,7 +135,9 @@ record DamageCase(Role role, StoreFile file, FileDamage damage, State state, Seq
     }
     cluster.close();
     for (String name : cluster.names()) {
-      assertThat(members.stopped(name).maintenance().verify()).as(name).isEmpty();
+      assertThat(members.stopped(name).maintenance().verification().orElseThrow().verify())
+          .as(name)
+          .isEmpty();
     }
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.spi.storage.Commit;
@@ -51,11 +52,15 @@ class DamagedOnlySnapshotTest {
 
   @Test
   void theLogReplacesItAndAPurgeDeletesIt() throws Exception {
-    assertThat(backend().maintenance().verify())
+    assertThat(backend().maintenance().verification().orElseThrow().verify())
         .singleElement()
         .asString()
         .contains("no data is lost");
-    assertThat(backend().maintenance().salvage(OutputStream.nullOutputStream()).keys())
+    assertThat(
+            BackupWriter.write(
+                    OutputStream.nullOutputStream(),
+                    backend().maintenance().recovery().orElseThrow()::salvage)
+                .keys())
         .isEqualTo(2);
 
     RaftBackend store = backend();
@@ -68,12 +73,12 @@ class DamagedOnlySnapshotTest {
     assertThat(files("snapshot-.*"))
         .singleElement()
         .matches(file -> file.startsWith(directory.resolve("damaged")));
-    assertThat(backend().maintenance().verify()).isEmpty();
+    assertThat(backend().maintenance().verification().orElseThrow().verify()).isEmpty();
 
     RaftBackend purged = backend();
     purged.start();
     try {
-      purged.maintenance().purgeHistory();
+      purged.maintenance().purging().orElseThrow().purgeHistory();
     } finally {
       purged.close();
     }
@@ -88,7 +93,7 @@ class DamagedOnlySnapshotTest {
         Files.move(
             snapshot, snapshot.resolveSibling("snapshot-%016x-%016x.mapdb".formatted(1, 1000)));
 
-    assertThat(backend().maintenance().verify())
+    assertThat(backend().maintenance().verification().orElseThrow().verify())
         .singleElement()
         .asString()
         .contains("restore a backup");

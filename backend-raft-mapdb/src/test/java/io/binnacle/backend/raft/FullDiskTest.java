@@ -94,7 +94,7 @@ class FullDiskTest {
     assertThat(acknowledged).isNotEmpty();
 
     assertThat(run("mount", "-o", "remount,size=400m", disk().toString())).isTrue();
-    assertThat(backend().maintenance().verify()).isEmpty();
+    assertThat(backend().maintenance().verification().orElseThrow().verify()).isEmpty();
     RaftBackend again = open();
     try {
       for (Map.Entry<Integer, Long> write : acknowledged.entrySet()) {

@@ -3,6 +3,7 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.spi.storage.Commit;
@@ -168,10 +169,16 @@ class MemberReplacementTest {
     MemberIdentity former = MemberIdentity.read(members.path(name)).orElseThrow();
     assertThat(problemOf(name, members.leader()).message()).contains(reason);
     Maintenance files = members.stopped(name).maintenance();
-    assertThat(files.verify()).singleElement().asString().contains(reason, "start the server");
-    assertThatThrownBy(() -> files.salvage(OutputStream.nullOutputStream()))
+    assertThat(files.verification().orElseThrow().verify())
+        .singleElement()
+        .asString()
+        .contains(reason, "start the server");
+    Maintenance.Recovery recovery = files.recovery().orElseThrow();
+    assertThatThrownBy(() -> BackupWriter.write(OutputStream.nullOutputStream(), recovery::salvage))
         .hasMessageContaining(reason);
-    assertThat(files.salvageLastGoodState(OutputStream.nullOutputStream()).losses())
+    assertThat(
+            BackupWriter.write(OutputStream.nullOutputStream(), recovery::salvageLastGoodState)
+                .losses())
         .anyMatch(loss -> loss.contains(reason));
 
     members.restart(name);

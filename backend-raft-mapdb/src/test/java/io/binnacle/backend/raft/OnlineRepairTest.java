@@ -102,7 +102,7 @@ class OnlineRepairTest {
       log.write(new byte[100]);
     }
 
-    assertThat(maintenance().scrub())
+    assertThat(maintenance().scrubbing().orElseThrow().scrub())
         .extracting(FileProblem::file)
         .containsExactly(open.toString());
 
@@ -111,7 +111,7 @@ class OnlineRepairTest {
     assertThat(LiveFiles.find(store.resolve("damaged"), file -> file.endsWith(open.getFileName())))
         .hasSize(1);
     DurableDirectory.deleteTree(store.resolve("damaged"));
-    assertThat(maintenance().scrub()).isEmpty();
+    assertThat(maintenance().scrubbing().orElseThrow().scrub()).isEmpty();
     assertThat(maintenance().fileProblems()).isEmpty();
     members.restart("a");
     cluster.assertHealthy();
@@ -121,7 +121,7 @@ class OnlineRepairTest {
   void anUnreadableOldValueCostsOnlyTheHistory() throws Exception {
     damageOldValue();
 
-    assertThat(maintenance().scrub()).hasSize(1);
+    assertThat(maintenance().scrubbing().orElseThrow().scrub()).hasSize(1);
 
     RecordedCluster.retry(cluster::assertHealthy);
     assertThat(maintenance().compactedRevision()).isPositive();

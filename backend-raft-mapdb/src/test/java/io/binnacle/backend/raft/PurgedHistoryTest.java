@@ -44,7 +44,7 @@ class PurgedHistoryTest {
       assertThat(filesWith("replaced value")).isNotEmpty();
 
       store.maintenance().compact(second.revision());
-      store.maintenance().purgeHistory();
+      store.maintenance().purging().orElseThrow().purgeHistory();
 
       assertThat(filesWith("replaced value")).isEmpty();
       assertThat(store.store().read(KEY, ReadOptions.latest()).entry().orElseThrow().value())

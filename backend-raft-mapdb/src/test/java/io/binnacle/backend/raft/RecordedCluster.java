@@ -3,9 +3,10 @@ package io.binnacle.backend.raft;
 import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.backend.raft.tls.TestNetwork;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.Deadline;
@@ -160,9 +161,12 @@ final class RecordedCluster implements AutoCloseable {
   /// Checks that a stopped member offers a state that the store once had, and returns it.
   LastGoodState lastGoodState(String name) throws Exception {
     ByteArrayOutputStream backup = new ByteArrayOutputStream();
-    LastGoodState last = cluster.stopped(name).maintenance().salvageLastGoodState(backup);
+    LastGoodState last =
+        BackupWriter.write(
+            backup,
+            cluster.stopped(name).maintenance().recovery().orElseThrow()::salvageLastGoodState);
     Map<Bytes, Bytes> found = new TreeMap<>();
-    Backup.readEntries(
+    BackupReader.readEntries(
         new ByteArrayInputStream(backup.toByteArray()),
         entry -> found.put(entry.key(), entry.value()));
     assertThat(last.state().revision())
@@ -182,7 +186,9 @@ final class RecordedCluster implements AutoCloseable {
       assertThat(member.health().writable()).as("%s: %s", name, member.health()).isTrue();
     }
     for (String name : names) {
-      assertThat(cluster.member(name).maintenance().scrub()).as(name).isEmpty();
+      assertThat(cluster.member(name).maintenance().scrubbing().orElseThrow().scrub())
+          .as(name)
+          .isEmpty();
       assertHasAllWrites(name);
       assertThat(cluster.member(name).membership().orElseThrow().members())
           .allMatch(member -> member.reachable() && member.role() != Member.Role.LEARNER)

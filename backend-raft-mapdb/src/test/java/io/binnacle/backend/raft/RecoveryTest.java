@@ -3,6 +3,8 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.raft.peer.log.LogLimits;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.CommitResult;
@@ -62,7 +64,9 @@ class RecoveryTest {
 
       Map<Path, Bytes> filesBefore = files(cluster.path("c"));
       ByteArrayOutputStream backup = new ByteArrayOutputStream();
-      Salvage ofC = cluster.stopped("c").maintenance().salvage(backup);
+      Salvage ofC =
+          BackupWriter.write(
+              backup, cluster.stopped("c").maintenance().recovery().orElseThrow()::salvage);
       assertThat(files(cluster.path("c"))).isEqualTo(filesBefore);
       assertThat(filesBefore.keySet()).anyMatch(file -> file.toString().endsWith(".mapdb"));
       assertThat(ofC.revision()).isEqualTo(kept);
@@ -70,14 +74,17 @@ class RecoveryTest {
       Salvage.Replica former = ofC.replica().orElseThrow();
       assertThat(former.name()).isEqualTo("c");
       assertThat(former.others()).containsOnlyKeys("a", "b");
-      Salvage ofB = cluster.stopped("b").maintenance().salvage(OutputStream.nullOutputStream());
+      Salvage ofB =
+          BackupWriter.write(
+              OutputStream.nullOutputStream(),
+              cluster.stopped("b").maintenance().recovery().orElseThrow()::salvage);
       assertThat(ofB.revision()).isEqualTo(lost);
       assertThat(ofB.replica().orElseThrow().index()).isGreaterThan(former.index());
 
       Files.move(cluster.path("c"), directory.resolve("previous"));
       Maintenance fresh = cluster.stopped("c").maintenance();
-      fresh.restore(new ByteArrayInputStream(backup.toByteArray()), BUMP);
-      fresh.supersede(former);
+      fresh.restore(BackupReader.open(new ByteArrayInputStream(backup.toByteArray())), BUMP);
+      fresh.recovery().orElseThrow().supersede(former);
       StorageBackend recovered = cluster.start("c");
       assertThat(recovered.maintenance().hash(kept + BUMP).digest()).isEqualTo(digest);
       assertThat(recovered.leases().list()).extracting(Lease::id).containsExactly(lease.id());

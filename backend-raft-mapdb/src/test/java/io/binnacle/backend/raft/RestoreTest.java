@@ -3,9 +3,10 @@ package io.binnacle.backend.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.backend.raft.peer.log.LogLimits;
-import io.binnacle.files.DirectorySize;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.EntryTree;
 import io.binnacle.mvcc.HistoryLimits;
 import io.binnacle.mvcc.StoreRevision;
@@ -58,14 +59,14 @@ class RestoreTest {
     return new StoreRevision(7, EntryTree.of(entries), List.of());
   }
 
-  private static byte[] backup() throws IOException {
+  private static byte[] backup() throws StorageException {
     ByteArrayOutputStream backup = new ByteArrayOutputStream();
-    Backup.write(state(), Map.of(), backup);
+    BackupWriter.write(backup, sink -> state().snapshot(Map.of(), sink));
     return backup.toByteArray();
   }
 
   /// Only the checksum reveals this damage in the last value.
-  private static byte[] damagedBackup() throws IOException {
+  private static byte[] damagedBackup() throws StorageException {
     byte[] backup = backup();
     backup[backup.length - VALUE_BYTES / 2] ^= 1;
     return backup;
@@ -116,18 +117,23 @@ class RestoreTest {
             probe,
             new ByteArrayInputStream(backup, half, backup.length - half));
 
-    backend().maintenance().restore(new SequenceInputStream(Collections.enumeration(parts)), 0);
+    backend()
+        .maintenance()
+        .restore(BackupReader.open(new SequenceInputStream(Collections.enumeration(parts))), 0);
 
     assertThat(onDiskHalfway).hasValueGreaterThan(half * 9L / 10);
     ByteArrayOutputStream salvaged = new ByteArrayOutputStream();
-    backend().maintenance().salvage(salvaged);
+    BackupWriter.write(salvaged, backend().maintenance().recovery().orElseThrow()::salvage);
     assertThat(salvaged.toByteArray()).isEqualTo(backup);
   }
 
   @Test
   void damageAtTheEndOfABackupLeavesTheDirectoryEmpty() {
     assertCorrupt(
-        () -> backend().maintenance().restore(new ByteArrayInputStream(damagedBackup()), 0));
+        () ->
+            backend()
+                .maintenance()
+                .restore(BackupReader.open(new ByteArrayInputStream(damagedBackup())), 0));
 
     assertThat(directory).isEmptyDirectory();
   }
@@ -135,10 +141,18 @@ class RestoreTest {
   @Test
   void nothingOfADamagedSavedBackupTakesEffect() throws Exception {
     Path saved = Files.write(directory.resolve("restore"), damagedBackup());
-    assertThat(backend().maintenance().verify()).singleElement().asString().contains("checksum");
+    assertThat(backend().maintenance().verification().orElseThrow().verify())
+        .singleElement()
+        .asString()
+        .contains("checksum");
     ByteArrayOutputStream salvaged = new ByteArrayOutputStream();
-    assertCorrupt(() -> backend().maintenance().salvage(salvaged));
-    assertThatThrownBy(() -> Backup.read(new ByteArrayInputStream(salvaged.toByteArray())))
+    assertCorrupt(
+        () ->
+            BackupWriter.write(
+                salvaged, backend().maintenance().recovery().orElseThrow()::salvage));
+    assertThatThrownBy(
+            () ->
+                BackupReader.readEntries(new ByteArrayInputStream(salvaged.toByteArray()), _ -> {}))
         .isInstanceOf(StorageException.class);
     RaftBackend failing = backend();
     assertCorrupt(failing::start);
@@ -164,12 +178,20 @@ class RestoreTest {
     StoreRevision state = state();
     Salvage whole = new Salvage(7, KEYS, state.hash(), Optional.empty());
     RaftBackend restored = backend();
-    restored.maintenance().restore(new ByteArrayInputStream(backup()), 0);
-    assertThat(restored.maintenance().salvage(OutputStream.nullOutputStream())).isEqualTo(whole);
+    restored.maintenance().restore(BackupReader.open(new ByteArrayInputStream(backup())), 0);
+    assertThat(
+            BackupWriter.write(
+                OutputStream.nullOutputStream(),
+                restored.maintenance().recovery().orElseThrow()::salvage))
+        .isEqualTo(whole);
     restored.start();
     restored.close();
 
     startWithWholeState();
-    assertThat(backend().maintenance().salvage(OutputStream.nullOutputStream())).isEqualTo(whole);
+    assertThat(
+            BackupWriter.write(
+                OutputStream.nullOutputStream(),
+                backend().maintenance().recovery().orElseThrow()::salvage))
+        .isEqualTo(whole);
   }
 }

@@ -125,7 +125,7 @@ class SnapshotTransferTest {
       // The only voter keeps leading, but sends nothing.
       first.setStalled(true);
       put(0, 1000);
-      first.maintenance().purgeHistory();
+      first.maintenance().purging().orElseThrow().purgeHistory();
       first.setStalled(false);
       gateway.awaitHarm();
       Cluster.await(() -> learner.health().message().contains("is receiving a snapshot"));

@@ -125,7 +125,7 @@ class ValuesInFilesTest {
   @Test
   void aNewMemberReadsFromTheSnapshotThatItReceivesAndFromItsOwnLog() throws Exception {
     writeAllKeys();
-    cluster.member("a").maintenance().purgeHistory();
+    cluster.member("a").maintenance().purging().orElseThrow().purgeHistory();
 
     cluster.join("b", /* learner= */ false);
     assertThat(snapshots("b")).hasSize(1);
@@ -147,7 +147,7 @@ class ValuesInFilesTest {
     writeAllKeys();
     compact();
 
-    cluster.member("a").maintenance().purgeHistory();
+    cluster.member("a").maintenance().purging().orElseThrow().purgeHistory();
 
     assertThat(held.stream().flatMap(entry -> StoredValue.of(entry.value()).stream()))
         .isNotEmpty()

@@ -331,7 +331,7 @@ class VerifyTest {
 
   private List<String> verify() throws IOException, StorageException {
     Map<Path, String> before = contents();
-    List<String> damages = backend(directory).maintenance().verify();
+    List<String> damages = backend(directory).maintenance().verification().orElseThrow().verify();
     assertThat(contents()).as("changed by the verification").isEqualTo(before);
     return damages;
   }

@@ -37,7 +37,7 @@ class PluginFolderIT {
 
   @TempDir static Path work;
   private static Path requiredLabel;
-  private static Path jsonlStore;
+
   private static Path configMapCopier;
 
   @TempDir Path folder;
@@ -45,7 +45,7 @@ class PluginFolderIT {
   @BeforeAll
   static void build() throws Exception {
     requiredLabel = ExampleBuild.jarWithoutTests("required-label", work, SPI);
-    jsonlStore = ExampleBuild.jar("jsonl-store", work, SPI);
+
     configMapCopier = ExampleBuild.jarWithoutTests("configmap-copier", work, SPI);
   }
 
@@ -123,32 +123,6 @@ class PluginFolderIT {
           .contains("the label team is required")
           .contains("\"kind\":\"Status\"");
     }
-  }
-
-  @Test
-  void aStoreThatIsDroppedInKeepsObjectsAcrossAKill() throws Exception {
-    drop(jsonlStore);
-    try (JarProcess server =
-            JarProcess.ready(folder, "--plugins-dir", "plugins", "--store", "jsonl");
-        AdminClient admin = server.admin()) {
-      assertThat(admin.post(CONFIG_MAPS, configMap("kept")).statusCode()).isEqualTo(201);
-      server.kill();
-    }
-    try (JarProcess server =
-            JarProcess.ready(folder, "--plugins-dir", "plugins", "--store", "jsonl");
-        AdminClient admin = server.admin()) {
-      assertThat(admin.get(CONFIG_MAPS + "/kept").statusCode()).isEqualTo(200);
-      assertThat(server.stop()).isZero();
-    }
-    ProcessResult listed =
-        JarProcess.run(folder, "plugins", "--plugins-dir", "plugins", "--store", "jsonl");
-    assertThat(listed.out().lines().filter(line -> line.startsWith("jsonl-store")))
-        .singleElement()
-        .asString()
-        .contains("1.0")
-        .contains("storage/jsonl (active)")
-        .contains("jsonl-store-1.0.jar");
-    assertThat(listed.out().lines()).element(1).asString().startsWith("jsonl-store");
   }
 
   @Test

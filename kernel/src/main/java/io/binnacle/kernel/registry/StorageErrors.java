@@ -37,7 +37,7 @@ public final class StorageErrors {
       case TOO_LARGE -> ApiErrors.tooLarge("Request entity too large: " + message);
       case MEMBER -> new ApiException(Status.failure(409, "Conflict", message));
       case UNSUPPORTED -> new ApiException(Status.failure(501, "NotImplemented", message));
-      case CORRUPT, LEASE_NOT_FOUND -> ApiErrors.internal(message, failure);
+      case CORRUPT, ENGINE_FAILED, LEASE_NOT_FOUND -> ApiErrors.internal(message, failure);
     };
   }
 

@@ -27,9 +27,9 @@ public enum HeapPlan {
   /// The keys and the shortest values of the Raft store's history.
   RAFT_HISTORY(1.0 / 16),
 
-  /// Half for the values that the Raft store has read from files, and half for those whose files it
-  /// has closed.
-  RAFT_VALUES(1.0 / 16, 0, 512),
+  /// Half for the values that the Raft store or a storage engine has read from files, and half for
+  /// those that are still in use after the store has removed them from its files.
+  STORE_VALUES(1.0 / 16, 0, 512),
 
   /// The history that `dev` and named clusters keep in the stores `memory` and `h2`, in place of
   /// the two shares of the Raft store. That of `h2` is on disk, but a watch from an old revision

@@ -24,6 +24,10 @@ import java.util.function.UnaryOperator;
 ///
 /// @param <L> what the store keeps about a lease, such as its TTL
 public final class LeaseTable<L> {
+  /// The TTL in a snapshot of a lease that has ended since the snapshot's revision. Without it, the
+  /// lease's keys would never expire after a restore.
+  public static final long ENDED_LEASE_MILLIS = 1000;
+
   private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
   private final SortedMap<Long, L> leases = new ConcurrentSkipListMap<>();

@@ -194,8 +194,7 @@ public final class RevisionTimeline {
     lock.lock();
     try {
       compactedRevision = Math.max(compactedRevision, revision);
-      // If there is a history, `evict` decides which revisions leave memory.
-      while (history.isEmpty() && recent.firstKey() < compactedRevision && recent.size() > 1) {
+      while (recent.firstKey() < compactedRevision && recent.size() > 1) {
         removeOldest();
       }
     } finally {

@@ -9,10 +9,16 @@ import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /// One revision of the store: the state after it, and its changes. Immutable.
@@ -62,6 +68,17 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
   ///
   /// @param offload returns the form in which a new value is kept, which may be outside the heap
   public Applied apply(List<? extends Change> changes, UnaryOperator<Bytes> offload) {
+    return apply(changes, (_, _, value) -> offload.apply(value));
+  }
+
+  /// Returns the form in which a new value is kept, for a store that finds it by key and revision.
+  @FunctionalInterface
+  public interface Offload {
+    Bytes apply(Bytes key, long revision, Bytes value);
+  }
+
+  /// As [#apply(List, UnaryOperator)].
+  public Applied apply(List<? extends Change> changes, Offload offload) {
     long next = number + 1;
     EntryTree entries = state;
     List<Optional<Entry>> previous = new ArrayList<>(changes.size());
@@ -70,10 +87,11 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
       Optional<Entry> before = entries.get(change.key());
       previous.add(before);
       if (change instanceof Change.Put put) {
+        Bytes key = before.map(Entry::key).orElse(put.key()); // One copy for all versions.
         Entry entry =
             new Entry(
-                before.map(Entry::key).orElse(put.key()), // One copy for all versions.
-                offload.apply(put.value()),
+                key,
+                offload.apply(key, next, put.value()),
                 before.map(Entry::createRevision).orElse(next),
                 next,
                 before.map(Entry::version).orElse(0L) + 1,
@@ -104,6 +122,23 @@ public record StoreRevision(long number, EntryTree state, List<Event> events) {
       entries.add(options.keysOnly() ? entry.withValue(Bytes.empty()) : entry);
     }
     return new Page(number, entries, Optional.empty(), 0);
+  }
+
+  /// Passes this revision to a sink, and returns its number.
+  ///
+  /// @param leases the current TTLs in milliseconds, by lease id
+  public long snapshot(Map<Long, Long> leases, SnapshotSink sink) throws StorageException {
+    SortedMap<Long, Long> complete = new TreeMap<>(leases);
+    for (Entry entry : state) {
+      if (entry.leaseId() != 0) {
+        complete.putIfAbsent(entry.leaseId(), LeaseTable.ENDED_LEASE_MILLIS);
+      }
+    }
+    sink.begin(new SnapshotHeader(number, complete, state.size()));
+    for (Entry entry : state) {
+      sink.add(entry);
+    }
+    return number;
   }
 
   /// Computes a hash over all live entries, to compare members.

@@ -20,6 +20,7 @@ import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
@@ -202,9 +203,6 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   }
 
   @Override
-  public void addLearner(String id, String address) {}
-
-  @Override
   public void promote(String id) {}
 
   @Override
@@ -229,4 +227,23 @@ public final class StoreMember implements StorageBackend, Store, Membership {
   public Optional<String> leader() {
     return cutOff ? Optional.empty() : shared.leader;
   }
+
+  @Override
+  public void awaitProgress() {}
+
+  @Override
+  public void setStalled(boolean isStalled) {}
+
+  @Override
+  public List<Member> joining() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  @Override
+  public void setRelease(Release release) {}
 }

@@ -3,10 +3,9 @@ package io.binnacle.spi.storage;
 /// An optional capability of a storage backend. Calls that need a missing capability fail with
 /// [StorageException.Code#UNSUPPORTED] and change nothing.
 public enum Capability {
-  /// Acknowledged commits survive a crash and a restart. Only memory stores lack it.
+  /// Acknowledged commits survive a crash and a restart, and the store supports
+  /// [Maintenance#snapshot] and [Maintenance#restore]. Only memory stores lack it.
   DURABLE,
-  /// The store supports [Maintenance#snapshot] and [Maintenance#restore].
-  SNAPSHOTS,
   /// The store can have several members: [StorageBackend#membership] is present.
   REPLICATED
 }

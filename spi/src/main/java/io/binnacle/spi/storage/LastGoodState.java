@@ -2,7 +2,7 @@ package io.binnacle.spi.storage;
 
 import java.util.List;
 
-/// What [Maintenance#salvageLastGoodState] found in the files of a store.
+/// What [Maintenance.Recovery#salvageLastGoodState] found in the files of a store.
 ///
 /// @param state the state that was written
 /// @param losses sentences that name the damaged files and the writes that the state lacks; empty

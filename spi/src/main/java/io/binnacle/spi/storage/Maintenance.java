@@ -1,19 +1,21 @@
 package io.binnacle.spi.storage;
 
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 
 /// Maintains the store: compaction, snapshots, verification, status and quota. Thread-safe.
 ///
-/// Writes a backup and fills a new store from it:
+/// The server owns the format of backups, so a store only passes entries:
 ///
 /// ```java
-/// long revision = backend.maintenance().snapshot(out);
+/// long revision = backend.maintenance().snapshot(sink);
 ///
-/// other.maintenance().restore(in, 1_000_000); // before other.start()
+/// other.maintenance().restore(source, 1_000_000); // before other.start()
 /// other.start();
 /// ```
+///
+/// What only some stores can do is behind an `Optional`, such as [#verification]. Each of these is
+/// present or empty for the whole life of the backend, and the commands say what a store lacks.
 public interface Maintenance {
 
   /// Removes the history below `revision`: afterwards, a read at a lower revision or a watch from
@@ -26,50 +28,54 @@ public interface Maintenance {
   /// Returns the lowest revision that can still be read; 0 when nothing was ever compacted.
   long compactedRevision() throws StorageException;
 
-  /// Writes the state at one revision to `out`, with a checksum, while the store serves. Does not
-  /// close `out`.
+  /// Passes the state at the newest revision to `sink`, while the store serves. Commits must not
+  /// wait for the sink.
   ///
-  /// @return the revision written
-  /// @throws StorageException `UNSUPPORTED` without [Capability#SNAPSHOTS]
-  long snapshot(OutputStream out) throws StorageException;
+  /// @return the revision of the snapshot
+  /// @throws StorageException what the sink throws; `UNSUPPORTED` without [Capability#DURABLE]
+  long snapshot(SnapshotSink sink) throws StorageException;
 
-  /// Fills an empty store from a snapshot. Called before [StorageBackend#start], on a backend whose
-  /// directory holds no data.
+  /// Fills an empty store from a snapshot. The entries keep their revisions and versions, and the
+  /// leases their ids. All earlier revisions count as compacted. Called before
+  /// [StorageBackend#start], on a backend whose directory holds no data.
   ///
-  /// @param in a snapshot that [#snapshot] wrote
   /// @param revisionBump by how much to advance the revision, so that it is above every revision
   ///   that the lost store may have acknowledged
-  /// @throws StorageException `CORRUPT` when the checksum or the format is wrong; the store is then
-  ///   still empty. `UNSUPPORTED` without [Capability#SNAPSHOTS]
-  void restore(InputStream in, long revisionBump) throws StorageException;
+  /// @throws StorageException what the source throws; the store is then still empty. `UNSUPPORTED`
+  ///   without [Capability#DURABLE]
+  void restore(SnapshotSource source, long revisionBump) throws StorageException;
 
-  /// Reads all files in the store's directory and reports all damage that it finds. Called before
-  /// [StorageBackend#start]; changes nothing.
-  ///
-  /// @return a sentence for each damage that names the file and states what to do; empty when
-  ///   nothing is damaged
-  /// @throws StorageException `UNSUPPORTED` when the store keeps no files
-  default List<String> verify() throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot verify its files");
+  /// Present if the store can check its files while it is stopped, for `binnacle verify DIR`.
+  default Optional<Verification> verification() {
+    return Optional.empty();
   }
 
-  /// Reads all of this member's files at full speed while the store serves, and starts to repair
-  /// what is damaged. Does not wait for the repair. Concurrent calls may share one pass.
-  ///
-  /// ```java
-  /// for (FileProblem problem : backend.maintenance().scrub()) {
-  ///   System.out.println(problem.file() + ": " + problem.description());
-  /// }
-  /// ```
-  ///
-  /// @return the damage that this pass found; empty if all files are intact
-  /// @throws StorageException `CLOSED` when the store stops meanwhile, as it may because of the
-  ///   damage; `UNSUPPORTED` by default
-  /// @since 1.5
-  default List<FileProblem> scrub() throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot check its files while it serves");
+  /// See [Maintenance#verification].
+  @FunctionalInterface
+  interface Verification {
+    /// Reads all files in the store's directory and reports all damage that it finds. Called before
+    /// [StorageBackend#start]; changes no data.
+    ///
+    /// @return a sentence for each damage that names the file and states what to do; empty when
+    ///   nothing is damaged
+    List<String> verify() throws StorageException;
+  }
+
+  /// Present if the store can check its files while it serves, for `binnacle scrub`.
+  default Optional<Scrubbing> scrubbing() {
+    return Optional.empty();
+  }
+
+  /// See [Maintenance#scrubbing].
+  @FunctionalInterface
+  interface Scrubbing {
+    /// Reads all of this member's files at full speed, and starts to repair what is damaged. Does
+    /// not wait for the repair. Concurrent calls may share one pass.
+    ///
+    /// @return the damage that this pass found; empty if all files are intact
+    /// @throws StorageException `CLOSED` when the store stops meanwhile, as it may because of the
+    ///   damage
+    List<FileProblem> scrub() throws StorageException;
   }
 
   /// Returns the known problems of this member's files, for `binnacle doctor` and the metrics. A
@@ -81,54 +87,52 @@ public interface Maintenance {
     return List.of();
   }
 
-  /// Writes the state in the store's files to `out` as [#snapshot] does, without other members. It
-  /// includes every write that reached these files, acknowledged or not. Called instead of
-  /// [StorageBackend#start]; changes nothing. Does not close `out`.
-  ///
-  /// A store on one machine need not offer this: it is started and asked for a snapshot.
-  ///
-  /// @throws StorageException `CORRUPT` naming a damaged file; `UNSUPPORTED` by default, before
-  ///   anything is written
-  /// @since 1.2
-  default Salvage salvage(OutputStream out) throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot be read without starting it");
+  /// Present if the store can read a member's files without the other members, for `binnacle
+  /// recover` and `migrate`. Any other store is started and asked for a [#snapshot].
+  default Optional<Recovery> recovery() {
+    return Optional.empty();
   }
 
-  /// Like [#salvage], but if files are damaged, writes the newest state that the store had before
-  /// the first write that cannot be read. The caller must not use it without the administrator's
-  /// consent to the losses. By default, this is [#salvage].
-  ///
-  /// @throws StorageException `CORRUPT` when no state is left
-  /// @since 1.5
-  default LastGoodState salvageLastGoodState(OutputStream out) throws StorageException {
-    return new LastGoodState(salvage(out), List.of());
+  /// See [Maintenance#recovery].
+  interface Recovery {
+    /// Passes the state in the store's files to `sink`. It includes every write that reached these
+    /// files, acknowledged or not. Called instead of [StorageBackend#start]; changes nothing.
+    ///
+    /// @throws StorageException `CORRUPT` naming a damaged file
+    Salvage salvage(SnapshotSink sink) throws StorageException;
+
+    /// Like [#salvage], but if files are damaged, passes the newest state that the store had before
+    /// the first write that cannot be read. The caller must not use it without the administrator's
+    /// consent to the losses.
+    ///
+    /// @throws StorageException `CORRUPT` when no state is left
+    LastGoodState salvageLastGoodState(SnapshotSink sink) throws StorageException;
+
+    /// Makes this store the only member of a new cluster that replaces the cluster of `former`.
+    /// Members of that cluster that reach this one must stop serving. Called after
+    /// [Maintenance#restore] and before [StorageBackend#start].
+    ///
+    /// @param former the member whose state was restored, as [#salvage] returned it
+    void supersede(Salvage.Replica former) throws StorageException;
   }
 
-  /// Makes this store the only member of a new cluster that replaces the cluster of `former`.
-  /// Members of that cluster that reach this one must stop serving. Called after [#restore] and
-  /// before [StorageBackend#start].
-  ///
-  /// @param former the member whose state was restored, as [#salvage] returned it
-  /// @throws StorageException `UNSUPPORTED` by default
-  /// @since 1.2
-  default void supersede(Salvage.Replica former) throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot replace a cluster");
+  /// Present if the store can be repaired in place after it has gone back in time, such as a
+  /// database that was restored with its own tools.
+  default Optional<RevisionRepair> revisionRepair() {
+    return Optional.empty();
   }
 
-  /// Repairs a store that has gone back in time, such as a database that was restored with its own
-  /// tools. Raises the revision without changing an entry, and compacts all history, so that no
-  /// revision is used twice and all watches fail with `COMPACTED`. Atomic. Called instead of
-  /// [StorageBackend#start].
-  ///
-  /// @param revisionBump what to add to the highest revision that this server knows of; positive
-  /// @return the new revision
-  /// @throws StorageException `MEMBER` while servers use the store; `UNSUPPORTED` by default
-  /// @since 1.4
-  default long bumpRevision(long revisionBump) throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot raise its revision in place");
+  /// See [Maintenance#revisionRepair].
+  @FunctionalInterface
+  interface RevisionRepair {
+    /// Raises the revision without changing an entry, and compacts all history, so that no revision
+    /// is used twice and all watches fail with `COMPACTED`. Atomic. Called instead of
+    /// [StorageBackend#start].
+    ///
+    /// @param revisionBump what to add to the highest revision that this server knows of; positive
+    /// @return the new revision
+    /// @throws StorageException `MEMBER` while servers use the store
+    long bumpRevision(long revisionBump) throws StorageException;
   }
 
   /// Returns the sizes, revisions and latencies of the store.
@@ -138,22 +142,26 @@ public interface Maintenance {
   /// serves.
   void defragment() throws StorageException;
 
-  /// Removes from the files of this member every value that was replaced or deleted before the
-  /// compacted revision, also from logs and snapshots. Returns when no file has it any more, while
-  /// the store serves. Takes more time and space than [#defragment]; it is for secrets that were
-  /// stored in plain text. A store whose files keep no old values after [#defragment] can call
-  /// that.
-  ///
-  /// @throws StorageException `TIMEOUT` when files are still needed, by a member that is behind for
-  ///   instance; `UNSUPPORTED`, by default, when the store cannot promise it
-  /// @since 1.2
-  default void purgeHistory() throws StorageException {
-    throw new StorageException(
-        StorageException.Code.UNSUPPORTED, "this store cannot remove old values from its files");
+  /// Present if the store can promise that old values leave its files. Otherwise `binnacle secrets
+  /// reencrypt` calls [#defragment], and reports that plain text may remain.
+  default Optional<Purging> purging() {
+    return Optional.empty();
   }
 
-  /// Returns a hash over all live entries (key, value, create and mod revision, version) at a
-  /// revision; equal on members that agree.
+  /// See [Maintenance#purging].
+  @FunctionalInterface
+  interface Purging {
+    /// Removes from the files of this member every value that was replaced or deleted before the
+    /// compacted revision, also from logs and snapshots. Returns when no file has it any more,
+    /// while the store serves. Takes more time and space than [Maintenance#defragment].
+    ///
+    /// @throws StorageException `TIMEOUT` when files are still needed, by a member that is behind
+    ///   for instance
+    void purgeHistory() throws StorageException;
+  }
+
+  /// Returns a hash over all live entries at a revision. `binnacle migrate` compares it between
+  /// different stores, so it must be computed as [StoreHash] specifies.
   ///
   /// @throws StorageException `COMPACTED` or `FUTURE_REVISION`
   StoreHash hash(long revision) throws StorageException;

@@ -36,21 +36,14 @@ public interface Membership {
   /// them.
   ///
   /// @since 1.5
-  default List<Member> joining() throws StorageException {
-    return List.of();
-  }
+  List<Member> joining() throws StorageException;
 
   /// Returns why members cannot take part in the cluster, as far as they have reported it. Needs no
   /// quorum, and does not block.
   ///
   /// @return the problems by the members' ids. Each message names its member
   /// @since 1.6
-  default Map<String, StorageProblem> memberProblems() {
-    return Map.of();
-  }
-
-  /// Adds a member that receives all data but does not vote.
-  void addLearner(String id, String address) throws StorageException;
+  Map<String, StorageProblem> memberProblems();
 
   /// Makes a voter of a learner that has caught up; does nothing to a voter.
   ///
@@ -76,14 +69,12 @@ public interface Membership {
   /// Sets what this member answers when others ask for its release. Called before the store starts.
   ///
   /// @since 1.2
-  default void setRelease(Release release) {}
+  void setRelease(Release release);
 
   /// Asks all members for their releases, and waits about a second at most. Needs no quorum.
   ///
   /// @return the releases by the members' ids, empty for a member that did not answer. No entry at
   ///   all if the store cannot tell; servers then use new features without asking
   /// @since 1.2
-  default Map<String, Optional<Release>> releases() {
-    return Map.of();
-  }
+  Map<String, Optional<Release>> releases();
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What [Maintenance#salvage] found in the files of a store.
+/// What [Maintenance.Recovery#salvage] found in the files of a store.
 ///
 /// @param revision the newest revision
 /// @param keys the number of keys at that revision

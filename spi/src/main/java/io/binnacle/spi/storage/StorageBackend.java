@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// A revisioned store: on one machine, replicated, or shared by several servers.
+/// A revisioned store that is replicated, or shared by several servers. For a store on one machine,
+/// implement [StorageEngine] instead, and the server supplies this interface.
 ///
 /// Thread-safe. All calls block; most callers are virtual threads. An interrupt ends the wait, but
 /// not a commit that has begun: the caller then gets [StorageException.Code#INDETERMINATE].
 ///
 /// `start` returns when the store is ready, or throws; `close` ends every watch (with
 /// [StorageException.Code#CLOSED]) and every waiting call, and leaves everything acknowledged on
-/// stable storage.
+/// stable storage. Values with a [source][io.binnacle.spi.value.Bytes#source] may fail afterward.
 ///
 /// ```java
 /// backend.start();
@@ -76,7 +77,7 @@ public interface StorageBackend extends Lifecycle {
   /// seconds, the server is [stalled][#setStalled], and after a minute it exits.
   ///
   /// Never wait for another machine: a restart does not bring back a quorum or a database. Return
-  /// at once if the store is closed, and throw nothing else. The default returns at once.
+  /// at once if the store is closed, and throw nothing else.
   ///
   /// ```java
   /// public void awaitProgress() throws InterruptedException {
@@ -88,14 +89,14 @@ public interface StorageBackend extends Lifecycle {
   /// ```
   ///
   /// @since 1.5
-  default void awaitProgress() throws InterruptedException {}
+  void awaitProgress() throws InterruptedException;
 
   /// Reports that this server cannot serve, or can again. A store with [#leadership] should let
   /// another server lead in the meantime. Never blocks and never throws, since any lock may be held
-  /// for good: set a volatile field that the election reads. The default does nothing.
+  /// for good: set a volatile field that the election reads. A store for one server ignores it.
   ///
   /// @since 1.5
-  default void setStalled(boolean isStalled) {}
+  void setStalled(boolean isStalled);
 
   /// The optional capabilities of this store.
   Set<Capability> capabilities();

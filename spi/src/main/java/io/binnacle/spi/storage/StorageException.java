@@ -33,6 +33,9 @@ public final class StorageException extends SpiException {
     MEMBER(ErrorKind.CALLER),
     /// Stored data is damaged. The store has stopped and changes nothing.
     CORRUPT(ErrorKind.CORRUPT),
+    /// The [StorageEngine] or database reported an error: a read has no result, and nothing of a
+    /// commit was applied.
+    ENGINE_FAILED(ErrorKind.INTERNAL),
     /// The store is closed or closing; nothing was applied.
     CLOSED(ErrorKind.UNAVAILABLE),
     /// The store lacks the [Capability] that the call needs.
@@ -88,8 +91,8 @@ public final class StorageException extends SpiException {
     return new StorageException(reason, message, /* lasting= */ true);
   }
 
-  /// The `CORRUPT` failure for a value that its [source][io.binnacle.spi.value.Bytes.Source] could
-  /// not load.
+  /// The failure for a value that its [source][io.binnacle.spi.value.Bytes.Source] could not load:
+  /// `CORRUPT`, unless a `StorageException` with another code caused the `IOException`.
   ///
   /// ```java
   /// try {
@@ -101,8 +104,11 @@ public final class StorageException extends SpiException {
   ///
   /// @since 1.4
   public static StorageException unreadableValue(UncheckedIOException cause) {
-    return new StorageException(
-        Code.CORRUPT, "cannot read a stored value: " + cause.getMessage(), cause);
+    Code code =
+        cause.getCause() != null && cause.getCause().getCause() instanceof StorageException ofStore
+            ? ofStore.reason()
+            : Code.CORRUPT;
+    return new StorageException(code, "cannot read a stored value: " + cause.getMessage(), cause);
   }
 
   public Code reason() {

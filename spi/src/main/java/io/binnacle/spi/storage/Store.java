@@ -5,7 +5,7 @@ import io.binnacle.spi.value.Bytes;
 /// Ordered keys with versioned values under one global revision.
 ///
 /// Thread-safe. Every method may throw [StorageException] with the codes `TIMEOUT`, `NO_LEADER`,
-/// `CORRUPT` and `CLOSED` in addition to those in its description.
+/// `CORRUPT`, `ENGINE_FAILED` and `CLOSED` in addition to those in its description.
 ///
 /// A commit that succeeds only if the key is unchanged since it was read, and is retried after a
 /// conflict:

@@ -1,5 +1,8 @@
 /// The storage contract: a flat, ordered, revisioned key space, as etcd has it, for any engine.
 ///
+/// A store on one machine implements only [io.binnacle.spi.storage.StorageEngine], on which the
+/// server keeps this contract.
+///
 /// **Revision.** One signed 64-bit counter for the whole store. It starts at 1 in an empty store; a
 /// commit that changes something takes the next one, and all its changes carry it. It never goes
 /// back, not even after a restore, which may jump forward.

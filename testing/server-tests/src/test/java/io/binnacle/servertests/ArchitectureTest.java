@@ -212,7 +212,7 @@ class ArchitectureTest {
           .because("built-in plugins have no more rights than others");
 
   @ArchTest
-  static final ArchRule theStateOfStoresNeedsTheSpiAlone =
+  static final ArchRule whatStoresShareNeedsNoServer =
       classes()
           .that()
           .resideInAPackage("io.binnacle.mvcc..")
@@ -224,6 +224,10 @@ class ArchitectureTest {
               "io.binnacle.spi..",
               "io.binnacle.apimachinery.collection..",
               "io.binnacle.apimachinery.hash..",
+              "io.binnacle.apimachinery.storage..",
+              "io.binnacle.apimachinery.cache..",
+              "io.binnacle.threads..",
+              "org.slf4j..",
               "io.binnacle.mvcc..")
           .because("every store may build on it, whatever its log and its files are");
 

@@ -1,5 +1,7 @@
 package io.binnacle.backend.h2.log;
 
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.spi.value.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

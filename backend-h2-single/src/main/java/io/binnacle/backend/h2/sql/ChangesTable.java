@@ -1,7 +1,8 @@
 package io.binnacle.backend.h2.sql;
 
 import io.binnacle.backend.h2.log.DamagedFileException;
-import io.binnacle.backend.h2.log.Row;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.RowHistory;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import java.nio.ByteBuffer;
@@ -122,10 +123,10 @@ final class ChangesTable {
   }
 
   /// Implements [Tables#changes].
-  static Tables.Changes changes(
+  static RowHistory.Changes changes(
       Connection connection, KeyRange range, long after, long upTo, long maxBytes)
       throws SQLException, DamagedRowException {
-    List<Tables.RowWithPrevious> result = new ArrayList<>();
+    List<RowHistory.RowWithPrevious> result = new ArrayList<>();
     long bytes = 0;
     long current = after;
     try (PreparedStatement select = connection.prepareStatement(SELECT_WITH_PREVIOUS)) {
@@ -137,18 +138,18 @@ final class ChangesTable {
         while (rows.next()) {
           Row row = readRow(rows, 0);
           if (bytes >= maxBytes && row.revision() > current) {
-            return new Tables.Changes(result, current);
+            return new RowHistory.Changes(result, current);
           }
           rows.getLong(COLUMN_COUNT + 1); // The id of the replaced row; null if there is none.
           Optional<Row> previous =
               rows.wasNull() ? Optional.empty() : Optional.of(readRow(rows, COLUMN_COUNT));
-          result.add(new Tables.RowWithPrevious(row, previous));
+          result.add(new RowHistory.RowWithPrevious(row, previous));
           current = row.revision();
           bytes += row.size() + previous.map(Row::size).orElse(0);
         }
       }
     }
-    return new Tables.Changes(result, upTo);
+    return new RowHistory.Changes(result, upTo);
   }
 
   /// Deletes the rows that were replaced by changes with revisions above `after` up to `upTo`, and

@@ -2,8 +2,9 @@ package io.binnacle.backend.h2.sql;
 
 import io.binnacle.backend.h2.log.DamagedFileException;
 import io.binnacle.backend.h2.log.Frame;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.RowHistory;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.spi.storage.KeyRange;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
@@ -77,14 +77,6 @@ public final class Tables implements AutoCloseable {
       long cleanedRevision,
       long quota,
       long lastLeaseId) {}
-
-  /// A row and the one that it replaced.
-  public record RowWithPrevious(Row row, Optional<Row> previous) {}
-
-  /// Rows in the order of their revisions.
-  ///
-  /// @param end the last revision that was searched
-  public record Changes(List<RowWithPrevious> rows, long end) {}
 
   /// Called for a damaged row of a revision.
   public interface DamageVisitor {
@@ -164,7 +156,8 @@ public final class Tables implements AutoCloseable {
 
   /// Returns the changes of a range in the revisions above `after` up to `upTo`. Ends earlier, with
   /// a whole revision, when the rows have `maxBytes`.
-  public Changes changes(KeyRange range, long after, long upTo, long maxBytes) throws IOException {
+  public RowHistory.Changes changes(KeyRange range, long after, long upTo, long maxBytes)
+      throws IOException {
     return database.call(
         connection -> ChangesTable.changes(connection, range, after, upTo, maxBytes));
   }

@@ -1,21 +1,22 @@
 package io.binnacle.backend.raft.peer;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.backend.raft.machine.Operation;
 import io.binnacle.backend.raft.machine.Outcome;
 import io.binnacle.backend.raft.peer.proposal.ProposalBatcher;
 import io.binnacle.files.DurableFile;
-import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.BackupReader;
-import io.binnacle.mvcc.BackupWriter;
 import io.binnacle.mvcc.StateHash;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,9 +39,8 @@ public final class BackupRestore {
   ///
   /// @param revisionBump how much to add to the backup's revision
   /// @throws StorageException `CORRUPT` if the backup is damaged
-  public static void saveBackup(Path directory, InputStream in, long revisionBump)
+  public static void saveBackup(Path directory, SnapshotSource backup, long revisionBump)
       throws IOException, StorageException {
-    BackupReader backup = BackupReader.open(in);
     Files.createDirectories(directory);
     try (var files = Files.list(directory)) {
       if (files.findAny().isPresent()) {
@@ -52,9 +52,13 @@ public final class BackupRestore {
           directory.resolve(FILE),
           out -> {
             try {
-              copy(backup, revisionBump, out, _ -> {});
+              BackupWriter.write(out, sink -> copy(backup, revisionBump, sink, _ -> {}));
             } catch (StorageException damaged) {
-              throw new IOException(damaged);
+              // The cause of a failed write is the disk's error.
+              throw damaged.reason() != StorageException.Code.CORRUPT
+                      && damaged.getCause() instanceof IOException unwritable
+                  ? unwritable
+                  : new IOException(damaged);
             }
           });
     } catch (IOException e) {
@@ -71,7 +75,7 @@ public final class BackupRestore {
       return Optional.empty();
     }
     try (InputStream in = openSavedBackup(directory)) {
-      Backup.readEntries(in, _ -> {});
+      BackupReader.readEntries(in, _ -> {});
       return Optional.empty();
     } catch (StorageException e) {
       return Optional.of(
@@ -88,29 +92,30 @@ public final class BackupRestore {
 
   /// Writes the backup in a directory as the state of its member.
   static Salvage salvageSavedBackup(
-      Path directory, OutputStream out, Optional<Salvage.Replica> replica)
+      Path directory, SnapshotSink sink, Optional<Salvage.Replica> replica)
       throws IOException, StorageException {
     try (InputStream in = openSavedBackup(directory)) {
       BackupReader backup = BackupReader.open(in);
       StateHash hash = new StateHash();
-      copy(backup, /* revisionBump= */ 0, out, hash::add);
-      return new Salvage(backup.revision(), backup.entryCount(), hash.finish(), replica);
+      SnapshotHeader header = copy(backup, /* revisionBump= */ 0, sink, hash::add);
+      return new Salvage(header.revision(), header.entryCount(), hash.finish(), replica);
     }
   }
 
-  /// The copy of a damaged backup gets no checksum.
-  private static void copy(
-      BackupReader backup, long revisionBump, OutputStream out, Consumer<Entry> copied)
-      throws IOException, StorageException {
-    BackupWriter writer =
-        new BackupWriter(
-            out, backup.revision() + revisionBump, backup.leases(), backup.entryCount());
-    while (backup.hasNext()) {
-      Entry entry = backup.next();
-      writer.add(entry);
-      copied.accept(entry);
+  /// Returns the header of the copy.
+  private static SnapshotHeader copy(
+      SnapshotSource backup, long revisionBump, SnapshotSink sink, Consumer<Entry> copied)
+      throws StorageException {
+    SnapshotHeader original = backup.header();
+    SnapshotHeader header =
+        new SnapshotHeader(
+            original.revision() + revisionBump, original.leaseMillis(), original.entryCount());
+    sink.begin(header);
+    for (Optional<Entry> entry = backup.next(); entry.isPresent(); entry = backup.next()) {
+      sink.add(entry.get());
+      copied.accept(entry.get());
     }
-    writer.finish();
+    return header;
   }
 
   /// Proposes the contents of the backup in a directory, if there is one. The backup is deleted
@@ -122,7 +127,7 @@ public final class BackupRestore {
     }
     // Verified first, or each attempt to start with a damaged file would add its parts to the log.
     try (InputStream in = openSavedBackup(directory)) {
-      Backup.readEntries(in, _ -> {});
+      BackupReader.readEntries(in, _ -> {});
     }
     try (InputStream in = openSavedBackup(directory)) {
       proposeParts(BackupReader.open(in), batcher);
@@ -138,7 +143,9 @@ public final class BackupRestore {
       Optional<Operation.RestoreEnd> end =
           backup.hasNext()
               ? Optional.empty()
-              : Optional.of(new Operation.RestoreEnd(backup.revision(), backup.leases()));
+              : Optional.of(
+                  new Operation.RestoreEnd(
+                      backup.header().revision(), backup.header().leaseMillis()));
       if (!propose(batcher, first, part, end)) {
         // The parts become visible only with the last one, so the store already contains the whole
         // backup: the process crashed before it deleted the file.
@@ -152,7 +159,7 @@ public final class BackupRestore {
     List<Entry> part = new ArrayList<>();
     int bytes = 0;
     while (bytes < PART_BYTES && part.size() < PART_ENTRIES && backup.hasNext()) {
-      Entry entry = backup.next();
+      Entry entry = backup.next().orElseThrow();
       part.add(entry);
       bytes += entry.key().length() + entry.value().length();
     }

@@ -12,13 +12,12 @@ import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.membership.RejectionMarker;
 import io.binnacle.backend.raft.peer.repair.MemberReplacement;
 import io.binnacle.backend.raft.peer.repair.StoreVerifier;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.SnapshotSink;
 import io.binnacle.spi.storage.StorageException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,10 +37,10 @@ public final class StoppedMember {
   ///   has not finished replacing its damaged member then has that member's state
   /// @throws StorageException `CORRUPT` naming a damaged file, `MEMBER` when the member has not
   ///   finished joining
-  public static LastGoodState salvage(Path directory, OutputStream out, boolean acceptsLosses)
+  public static LastGoodState salvage(Path directory, SnapshotSink sink, boolean acceptsLosses)
       throws IOException, StorageException {
     try {
-      return replay(directory, out, acceptsLosses);
+      return replay(directory, sink, acceptsLosses);
     } catch (StorageException e) {
       Path former = new MemberReplacement(directory).formerDirectory();
       if (!acceptsLosses
@@ -49,16 +48,16 @@ public final class StoppedMember {
           || StoreVerifier.identity(former).isEmpty()) {
         throw e;
       }
-      return replay(former, out, acceptsLosses);
+      return replay(former, sink, acceptsLosses);
     }
   }
 
-  private static LastGoodState replay(Path directory, OutputStream out, boolean acceptsLosses)
+  private static LastGoodState replay(Path directory, SnapshotSink sink, boolean acceptsLosses)
       throws IOException, StorageException {
     Optional<MemberIdentity> identity = StoreVerifier.identity(directory);
     if (identity.isEmpty()) {
       StoreStateMachine empty = new StoreStateMachine(StoreStateMachine.emptyState());
-      return new LastGoodState(write(directory, empty, Optional.empty(), out), List.of());
+      return new LastGoodState(write(directory, empty, Optional.empty(), sink), List.of());
     }
     StoreVerifier store =
         new StoreVerifier(directory, identity.get(), /* decodesSnapshots= */ false);
@@ -83,7 +82,7 @@ public final class StoppedMember {
             directory,
             replay.machine(),
             replica(directory, identity.get(), replay, !damage.isEmpty()),
-            out),
+            sink),
         losses);
   }
 
@@ -91,14 +90,14 @@ public final class StoppedMember {
       Path directory,
       StoreStateMachine machine,
       Optional<Salvage.Replica> replica,
-      OutputStream out)
+      SnapshotSink sink)
       throws IOException, StorageException {
     // A start would propose this backup, which only a store without writes takes.
     if (machine.isUnwritten() && BackupRestore.hasSavedBackup(directory)) {
-      return BackupRestore.salvageSavedBackup(directory, out, replica);
+      return BackupRestore.salvageSavedBackup(directory, sink, replica);
     }
     StoreRevision newest = machine.timeline().newest();
-    Backup.write(newest, machine.leaseTtls(), out);
+    newest.snapshot(machine.leaseTtls(), sink);
     return new Salvage(newest.number(), newest.state().size(), newest.hash(), replica);
   }
 

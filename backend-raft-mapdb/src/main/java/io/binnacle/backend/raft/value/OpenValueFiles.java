@@ -1,6 +1,7 @@
 package io.binnacle.backend.raft.value;
 
 import io.binnacle.memory.HeapPlan;
+import io.binnacle.mvcc.ValueCache;
 import io.binnacle.spi.value.Bytes;
 import java.io.File;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class OpenValueFiles {
 
   /// @param whenUnreadable called when a value cannot be read, by the thread that needs it
   public OpenValueFiles(BiConsumer<Path, IOException> whenUnreadable) {
-    this(HeapPlan.RAFT_VALUES.bytes() / 2, whenUnreadable);
+    this(HeapPlan.STORE_VALUES.bytes() / 2, whenUnreadable);
   }
 
   OpenValueFiles(long heapBytes, BiConsumer<Path, IOException> whenUnreadable) {

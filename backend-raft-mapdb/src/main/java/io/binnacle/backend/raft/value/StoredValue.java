@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.value;
 
+import io.binnacle.mvcc.ValueCache;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A value that is in the heap or in a file, and can move between them while it is read.
 /// Thread-safe.
-public final class StoredValue implements Bytes.Source {
+public final class StoredValue extends ValueCache.Value {
   private final int length;
 
   /// The CRC-32C of the contents, which each read from a file must match.
@@ -20,9 +21,6 @@ public final class StoredValue implements Bytes.Source {
   private volatile byte @Nullable [] array;
 
   private volatile @Nullable ValueLocation location;
-
-  /// When the value was last read from a file. Belongs to [ValueCache].
-  int loadedAt;
 
   /// Creates a value in the heap.
   StoredValue(byte[] contents) {
@@ -151,7 +149,8 @@ public final class StoredValue implements Bytes.Source {
     }
   }
 
-  synchronized void dropCachedCopy() {
+  @Override
+  protected synchronized void dropCachedCopy() {
     if (location != null) {
       array = null;
     }

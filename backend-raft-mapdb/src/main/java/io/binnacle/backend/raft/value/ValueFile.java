@@ -1,5 +1,6 @@
 package io.binnacle.backend.raft.value;
 
+import io.binnacle.mvcc.ValueCache;
 import io.binnacle.spi.value.Bytes;
 import java.io.EOFException;
 import java.io.IOException;

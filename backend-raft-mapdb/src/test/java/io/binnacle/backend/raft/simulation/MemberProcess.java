@@ -21,6 +21,7 @@ import io.binnacle.spi.Workload;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -299,6 +300,29 @@ final class MemberProcess implements PeerTransport {
     @Override
     public String peerName(SSLSession session) {
       throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<String> peerAddresses() {
+      return List.of();
+    }
+
+    @Override
+    public Map<String, String> founders() {
+      return Map.of();
+    }
+
+    @Override
+    public boolean replacesLostMember() {
+      return false;
+    }
+
+    @Override
+    public void setMemberId(String id) {}
+
+    @Override
+    public Optional<String> peerMemberId(SSLSession session) {
+      return Optional.empty();
     }
   }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -74,5 +76,25 @@ public final class CertifiedNetwork implements PeerNetwork {
   @Override
   public SSLContext tls() {
     return tls;
+  }
+
+  @Override
+  public List<String> peerAddresses() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, String> founders() {
+    return Map.of();
+  }
+
+  @Override
+  public boolean isNewFounder() {
+    return false;
+  }
+
+  @Override
+  public boolean replacesLostMember() {
+    return false;
   }
 }

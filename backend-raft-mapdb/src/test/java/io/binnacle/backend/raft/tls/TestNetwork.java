@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.KeyManagerFactory;
@@ -132,5 +134,33 @@ public record TestNetwork(
   @Override
   public String peerName(SSLSession session) throws SSLPeerUnverifiedException {
     return session.getPeerPrincipal().getName();
+  }
+
+  @Override
+  public List<String> peerAddresses() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, String> founders() {
+    return Map.of();
+  }
+
+  @Override
+  public boolean isNewFounder() {
+    return false;
+  }
+
+  @Override
+  public boolean replacesLostMember() {
+    return false;
+  }
+
+  @Override
+  public void setMemberId(String id) {}
+
+  @Override
+  public Optional<String> peerMemberId(SSLSession session) {
+    return Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.tck.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Capability;
@@ -10,8 +9,6 @@ import io.binnacle.spi.storage.ListOptions;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.StorageException;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests that scrubbing and salvaging find no damage in intact files. A store may support neither.
@@ -25,10 +22,8 @@ abstract class FileIntegrityContract extends ContractGroup {
     put("/a", "2");
     Page before = store().list(ALL, ListOptions.latest());
 
-    try {
-      assertThat(maintenance.scrub()).isEmpty();
-    } catch (StorageException e) {
-      assertUnsupported(e);
+    if (maintenance.scrubbing().isPresent()) {
+      assertThat(maintenance.scrubbing().get().scrub()).isEmpty();
     }
 
     assertThat(maintenance.fileProblems()).isEmpty();
@@ -42,47 +37,37 @@ abstract class FileIntegrityContract extends ContractGroup {
     backend().close();
 
     assertThat(maintenance.fileProblems()).isEmpty();
-    assertThatThrownBy(maintenance::scrub)
-        .isInstanceOfSatisfying(
-            StorageException.class,
-            e ->
-                assertThat(e.reason())
-                    .isIn(StorageException.Code.CLOSED, StorageException.Code.UNSUPPORTED));
+    maintenance
+        .scrubbing()
+        .ifPresent(scrubbing -> assertRefused(StorageException.Code.CLOSED, scrubbing::scrub));
   }
 
   @Test
   void theLastGoodStateOfIntactFilesLacksNothing() throws SpiException {
-    if (!supports(Capability.SNAPSHOTS)) {
+    if (!supports(Capability.DURABLE)) {
       return;
     }
     put("/a", "1");
     put("/b", "2");
-    ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    long revision = backend().maintenance().snapshot(snapshot);
+    RecordedSnapshot snapshot = RecordedSnapshot.of(backend());
+    long revision = snapshot.header().revision();
     Maintenance stopped = fixture().blank().maintenance();
-    stopped.restore(new ByteArrayInputStream(snapshot.toByteArray()), 0);
+    stopped.restore(snapshot.source(), 0);
     assertThat(stopped.fileProblems()).isEmpty();
-
-    ByteArrayOutputStream salvaged = new ByteArrayOutputStream();
-    LastGoodState found;
-    try {
-      found = stopped.salvageLastGoodState(salvaged);
-    } catch (StorageException e) {
-      assertUnsupported(e);
-      assertThat(salvaged.size()).isZero();
+    if (stopped.verification().isPresent()) {
+      assertThat(stopped.verification().get().verify()).isEmpty();
+    }
+    if (stopped.recovery().isEmpty()) {
       return;
     }
+
+    RecordedSnapshot salvaged = new RecordedSnapshot();
+    LastGoodState found = stopped.recovery().get().salvageLastGoodState(salvaged);
 
     assertThat(found.losses()).isEmpty();
     assertThat(found.state().revision()).isGreaterThanOrEqualTo(revision);
     assertThat(found.state().keys()).isEqualTo(2);
     assertThat(found.state().digest()).isEqualTo(backend().maintenance().hash(revision).digest());
-    assertThat(salvaged.size()).isPositive();
-  }
-
-  private static void assertUnsupported(StorageException failure) {
-    assertThat(failure.reason())
-        .as(failure.getMessage())
-        .isEqualTo(StorageException.Code.UNSUPPORTED);
+    assertThat(salvaged.entries()).isEqualTo(snapshot.entries());
   }
 }

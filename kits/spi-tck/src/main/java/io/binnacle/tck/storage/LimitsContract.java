@@ -101,7 +101,9 @@ abstract class LimitsContract extends ContractGroup {
     assertThat(status.keys()).isEqualTo(2);
     assertThat(status.quotaBytes()).isEqualTo(1 << 30);
     assertThat(status.bytesInUse()).isPositive();
-    assertThat(status.commit()).isPositive();
-    assertThat(status.fsync().isPositive()).isEqualTo(status.bytesOnDisk() > 0);
+    assertThat(status.commit()).as("status().commit(), the median time of a commit").isPositive();
+    assertThat(status.fsync().isPositive())
+        .as("status().fsync() is positive if bytesOnDisk() is")
+        .isEqualTo(status.bytesOnDisk() > 0);
   }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.spi.storage.ChangeBatch;
 import io.binnacle.spi.storage.ChangeListener;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.Subscription;
 import io.binnacle.spi.storage.WatchOptions;
+import io.binnacle.spi.value.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +59,12 @@ final class RecordingWatch implements ChangeListener, AutoCloseable {
 
   @Override
   public void changed(ChangeBatch batch) {
+    ChangeBatch loaded =
+        new ChangeBatch(
+            batch.revision(), batch.events().stream().map(RecordingWatch::loaded).toList());
     lock.lock();
     try {
-      batches.add(batch);
+      batches.add(loaded);
       calls++;
       calledAfterEnd |= !ends.isEmpty();
       changed.signalAll();
@@ -71,6 +76,19 @@ final class RecordingWatch implements ChangeListener, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// A store need not serve the values in its files after it has closed.
+  private static Event loaded(Event event) {
+    Optional<Entry> previous = event.previous().map(RecordingWatch::loaded);
+    return switch (event) {
+      case Event.Put put -> new Event.Put(loaded(put.entry()), previous);
+      case Event.Deleted deleted -> new Event.Deleted(deleted.key(), previous);
+    };
+  }
+
+  static Entry loaded(Entry entry) {
+    return entry.withValue(Bytes.wrap(entry.value().unsafeArray()));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +49,19 @@ final class ReferenceLeases implements Leases, TimedWork {
     lastId = other.lastId;
     other.leases.forEach(
         (id, lease) -> leases.put(id, activeLease(lease.ttl(), new TreeSet<>(lease.keys()))));
+  }
+
+  /// Adds the leases of a snapshot.
+  void load(SortedMap<Long, Long> leaseMillis, List<Entry> entries) {
+    leaseMillis.forEach(
+        (id, millis) -> {
+          SortedSet<Bytes> keys = new TreeSet<>();
+          entries.stream()
+              .filter(entry -> entry.leaseId() == id)
+              .forEach(entry -> keys.add(entry.key()));
+          leases.put(id, activeLease(Duration.ofMillis(millis), keys));
+          lastId = id;
+        });
   }
 
   void start() {

@@ -6,24 +6,25 @@ import io.binnacle.spi.storage.Event;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Page;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
 import io.binnacle.spi.value.Bytes;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// The maintenance functions of the reference store: compaction, quota, status and hash.
 /// Thread-safe.
-final class ReferenceMaintenance implements Maintenance {
+final class ReferenceMaintenance implements Maintenance, Maintenance.Purging {
   private static final int SAMPLES = 64;
 
   private final ReferenceStore store;
@@ -74,13 +75,18 @@ final class ReferenceMaintenance implements Maintenance {
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     throw unsupported();
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     throw unsupported();
+  }
+
+  @Override
+  public Optional<Purging> purging() {
+    return Optional.of(this);
   }
 
   @Override
@@ -112,8 +118,14 @@ final class ReferenceMaintenance implements Maintenance {
 
   @Override
   public StoreHash hash(long revision) throws StorageException {
+    List<Entry> entries = store.entries(KeyRange.all(), OptionalLong.of(revision)).entries();
+    return new StoreHash(revision, store.compactedRevision(), digest(entries));
+  }
+
+  /// Returns the digest that [StoreHash] specifies.
+  static Bytes digest(List<Entry> entries) {
     MessageDigest digest = sha256();
-    for (Entry entry : store.entries(KeyRange.all(), OptionalLong.of(revision)).entries()) {
+    for (Entry entry : entries) {
       add(digest, entry.key());
       add(digest, entry.value());
       digest.update(
@@ -123,7 +135,7 @@ final class ReferenceMaintenance implements Maintenance {
               .putLong(entry.version())
               .array());
     }
-    return new StoreHash(revision, store.compactedRevision(), Bytes.wrap(digest.digest()));
+    return Bytes.wrap(digest.digest());
   }
 
   @Override

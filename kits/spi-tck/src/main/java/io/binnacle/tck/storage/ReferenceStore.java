@@ -35,6 +35,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -107,6 +108,16 @@ public final class ReferenceStore implements StorageBackend, Store {
     return copy;
   }
 
+  /// Fills a store that is not started, for a test in which it stands in for a durable one.
+  void load(long revision, SortedMap<Long, Long> leaseMillis, List<Entry> entries) {
+    entries.forEach(entry -> versions.put(entry.key(), revision, Optional.of(entry)));
+    newest = revision;
+    compactedRevision = revision;
+    leases.load(leaseMillis, entries);
+    maintenance.updateSize(
+        entries.stream().<Event>map(entry -> new Event.Put(entry, Optional.empty())).toList());
+  }
+
   @Override
   public void start() {
     serving = true;
@@ -153,6 +164,14 @@ public final class ReferenceStore implements StorageBackend, Store {
   public Optional<Membership> membership() {
     return Optional.empty();
   }
+
+  /// Callers commit on their own threads.
+  @Override
+  public void awaitProgress() {}
+
+  /// There is no other server that could lead.
+  @Override
+  public void setStalled(boolean isStalled) {}
 
   @Override
   public StorageHealth health() {

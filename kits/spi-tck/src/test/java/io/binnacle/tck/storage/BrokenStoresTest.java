@@ -84,6 +84,21 @@ class BrokenStoresTest {
             "acknowledgedCommitsSurviveACrash",
             () -> new FaultyFixture().forgetting(1)),
         new Fault(
+            "lease of a restored entry lost",
+            StorageContract.Snapshots.class,
+            "theSnapshotOfAnotherKindOfStoreIsRestoredExactly",
+            () ->
+                new FaultyFixture()
+                    .restoring(
+                        entry ->
+                            new Entry(
+                                entry.key(),
+                                entry.value(),
+                                entry.createRevision(),
+                                entry.modRevision(),
+                                entry.version(),
+                                0))),
+        new Fault(
             "compacted revision served",
             StorageContract.Compaction.class,
             "compactedRevisionsAreRefused",

@@ -1,7 +1,9 @@
 package io.binnacle.tck.storage;
 
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Leases;
+import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Store;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -11,11 +13,16 @@ final class FaultyBackend extends ForwardingBackend {
   private final ReferenceStore sound;
   private final Store store;
   private final Leases leases;
+  private final Maintenance maintenance;
 
   FaultyBackend(
-      ReferenceStore sound, UnaryOperator<Store> fault, UnaryOperator<Leases> leaseFault) {
+      ReferenceStore sound,
+      UnaryOperator<Store> fault,
+      UnaryOperator<Leases> leaseFault,
+      UnaryOperator<Entry> restoreFault) {
     super(sound);
     this.sound = sound;
+    this.maintenance = new FaultyMaintenance(sound, restoreFault);
     this.store = fault.apply(sound);
     this.leases = leaseFault.apply(sound.leases());
   }
@@ -32,6 +39,11 @@ final class FaultyBackend extends ForwardingBackend {
   @Override
   public Leases leases() {
     return leases;
+  }
+
+  @Override
+  public Maintenance maintenance() {
+    return maintenance;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.tck.storage;
 
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.Store;
@@ -17,6 +18,7 @@ final class FaultyFixture implements StorageFixture {
   private UnaryOperator<Store> fault = UnaryOperator.identity();
   private UnaryOperator<Leases> leaseFault = UnaryOperator.identity();
   private LongSupplier clock = System::nanoTime;
+  private UnaryOperator<Entry> restoreFault = UnaryOperator.identity();
   private int forgotten;
 
   FaultyFixture store(UnaryOperator<Store> wrong) {
@@ -26,6 +28,11 @@ final class FaultyFixture implements StorageFixture {
 
   FaultyFixture leases(UnaryOperator<Leases> wrong) {
     leaseFault = wrong;
+    return this;
+  }
+
+  FaultyFixture restoring(UnaryOperator<Entry> wrong) {
+    restoreFault = wrong;
     return this;
   }
 
@@ -56,7 +63,7 @@ final class FaultyFixture implements StorageFixture {
 
   @Override
   public StorageBackend blank() {
-    return new ReferenceStore(clock, Duration.ZERO);
+    return add(new ReferenceStore(clock, Duration.ZERO));
   }
 
   @Override
@@ -65,9 +72,14 @@ final class FaultyFixture implements StorageFixture {
   }
 
   private StorageBackend started(ReferenceStore sound) throws SpiException {
-    FaultyBackend store = new FaultyBackend(sound, fault, leaseFault);
-    stores.add(store);
+    FaultyBackend store = add(sound);
     store.start();
+    return store;
+  }
+
+  private FaultyBackend add(ReferenceStore sound) {
+    FaultyBackend store = new FaultyBackend(sound, fault, leaseFault, restoreFault);
+    stores.add(store);
     return store;
   }
 }

@@ -93,6 +93,14 @@ public final class MemoryBackend implements StorageBackend {
     return Optional.empty();
   }
 
+  /// Callers commit on their own threads.
+  @Override
+  public void awaitProgress() {}
+
+  /// There is no other server that could lead.
+  @Override
+  public void setStalled(boolean isStalled) {}
+
   @Override
   public StorageHealth health() {
     return state.isOpen() ? StorageHealth.serving() : StorageHealth.down("the store is closed");

@@ -3,15 +3,16 @@ package io.binnacle.mvcc.memory;
 import io.binnacle.mvcc.RecentLatencies;
 import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.spi.storage.Maintenance;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.StoreHash;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The compaction, quota, status and hash of a [MemoryBackend]. Thread-safe.
-final class MemoryMaintenance implements Maintenance {
+final class MemoryMaintenance implements Maintenance, Maintenance.Purging {
   private final MemoryState state;
   private final RecentLatencies commitLatencies;
 
@@ -34,13 +35,18 @@ final class MemoryMaintenance implements Maintenance {
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     throw noSnapshots();
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
     throw noSnapshots();
+  }
+
+  @Override
+  public Optional<Purging> purging() {
+    return Optional.of(this);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.binnacle.cluster.doctor;
 
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.apimachinery.table.HumanDuration;
-import io.binnacle.files.DirectorySize;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.FreeDiskSpace;

@@ -4,6 +4,7 @@ import io.binnacle.cluster.store.InternalKeys;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
@@ -93,17 +94,14 @@ public final class HistoryPurge {
     if (request <= read(doneBy(self)) || request <= read(triedBy(self))) {
       return;
     }
-    try {
-      storage.maintenance().purgeHistory();
-    } catch (StorageException e) {
-      if (e.reason() != StorageException.Code.UNSUPPORTED) {
-        throw e;
-      }
+    Optional<Maintenance.Purging> purging = storage.maintenance().purging();
+    if (purging.isEmpty()) {
       storage.maintenance().defragment();
       write(triedBy(self), request);
       LOG.atWarn().log("defragmented the store, but its files may still contain the history");
       return;
     }
+    purging.get().purgeHistory();
     if (PreviousStores.existIn(data)) {
       write(triedBy(self), request);
       LOG.atWarn()

@@ -54,7 +54,15 @@ public final class ScrubHandler {
 
   private synchronized Response start() throws StorageException {
     if (scrubs.values().stream().allMatch(Future::isDone)) {
-      FutureTask<List<FileProblem>> scrub = new FutureTask<>(maintenance::scrub);
+      Maintenance.Scrubbing scrubbing =
+          maintenance
+              .scrubbing()
+              .orElseThrow(
+                  () ->
+                      new StorageException(
+                          StorageException.Code.UNSUPPORTED,
+                          "this store cannot check its files while it serves"));
+      FutureTask<List<FileProblem>> scrub = new FutureTask<>(scrubbing::scrub);
       executor.execute(scrub);
       scrubs.put(HexFormat.of().toHexDigits(random.nextLong()), scrub);
       if (scrubs.size() > KEPT_RESULTS) {

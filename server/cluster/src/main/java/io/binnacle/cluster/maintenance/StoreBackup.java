@@ -1,5 +1,6 @@
 package io.binnacle.cluster.maintenance;
 
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupOutput;
@@ -51,7 +52,7 @@ public final class StoreBackup {
             identity.version(),
             cluster);
     BackupOutput backup = new BackupOutput(out, header, key, files, random);
-    long revision = storage.maintenance().snapshot(backup);
+    long revision = BackupWriter.write(backup, storage.maintenance()::snapshot);
     backup.finish(revision);
     return revision;
   }

@@ -119,7 +119,7 @@ public final class StoreMaintenanceHandler {
   }
 
   private Response download() throws StorageException {
-    if (!storage.capabilities().contains(Capability.SNAPSHOTS)) {
+    if (!storage.capabilities().contains(Capability.DURABLE)) {
       throw new StorageException(
           StorageException.Code.UNSUPPORTED,
           "the store " + identity.store() + " cannot write backups");

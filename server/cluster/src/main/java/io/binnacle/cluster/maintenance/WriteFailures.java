@@ -38,7 +38,7 @@ final class WriteFailures {
         case TIMEOUT -> Optional.of(TIMEOUT);
         case INDETERMINATE -> Optional.of(UNKNOWN_OUTCOME);
         case NO_SPACE -> Optional.of(NO_SPACE);
-        case CORRUPT, UNSUPPORTED -> Optional.of(ERROR);
+        case CORRUPT, ENGINE_FAILED, UNSUPPORTED -> Optional.of(ERROR);
         case CLOSED,
             COMPACTED,
             FUTURE_REVISION,

@@ -108,4 +108,10 @@ final class TestServer implements StorageBackend, LocalServer {
   public List<StorageProblem> problems() {
     return problems;
   }
+
+  @Override
+  public void awaitProgress() {}
+
+  @Override
+  public void setStalled(boolean isStalled) {}
 }

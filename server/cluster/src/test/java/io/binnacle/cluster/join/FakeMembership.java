@@ -2,7 +2,10 @@ package io.binnacle.cluster.join;
 
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
+import io.binnacle.spi.storage.StorageProblem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A cluster of one member.
@@ -18,11 +21,6 @@ final class FakeMembership implements Membership {
   @Override
   public List<Member> members() {
     return members;
-  }
-
-  @Override
-  public void addLearner(String id, String address) {
-    throw new UnsupportedOperationException();
   }
 
   @Override
@@ -48,5 +46,23 @@ final class FakeMembership implements Membership {
   @Override
   public Optional<String> leader() {
     return leader;
+  }
+
+  @Override
+  public List<Member> joining() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  @Override
+  public void setRelease(Release release) {}
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return Map.of();
   }
 }

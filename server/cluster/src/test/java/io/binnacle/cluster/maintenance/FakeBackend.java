@@ -1,26 +1,35 @@
 package io.binnacle.cluster.maintenance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.apimachinery.storage.BackupReader;
 import io.binnacle.spi.storage.Capability;
+import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.FileProblem;
 import io.binnacle.spi.storage.Leadership;
 import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.SnapshotHeader;
+import io.binnacle.spi.storage.SnapshotSink;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageHealth;
 import io.binnacle.spi.storage.StorageStatus;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.storage.StoreHash;
+import io.binnacle.spi.value.Bytes;
 import io.binnacle.tck.storage.ReferenceStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The store in memory with members and with a snapshot, which it has not got itself.
@@ -30,7 +39,10 @@ final class FakeBackend implements StorageBackend, Maintenance {
 
   Optional<Membership> membership = Optional.empty();
   Optional<Leadership> shared = Optional.empty();
+
+  /// The value of the snapshot's only entry.
   byte[] snapshot = new byte[0];
+
   volatile Optional<StorageException> failure = Optional.empty();
   int defragmented;
   List<FileProblem> damage = List.of();
@@ -93,7 +105,7 @@ final class FakeBackend implements StorageBackend, Maintenance {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.SNAPSHOTS);
+    return Set.of(Capability.DURABLE);
   }
 
   @Override
@@ -107,19 +119,16 @@ final class FakeBackend implements StorageBackend, Maintenance {
   }
 
   @Override
-  public long snapshot(OutputStream out) throws StorageException {
+  public long snapshot(SnapshotSink sink) throws StorageException {
     check();
-    try {
-      out.write(snapshot);
-    } catch (IOException e) {
-      throw new StorageException(StorageException.Code.TIMEOUT, "cannot be written", e);
-    }
+    sink.begin(new SnapshotHeader(77, new TreeMap<>(), 1));
+    sink.add(new Entry(Bytes.utf8("/a"), Bytes.wrap(snapshot), 77, 77, 1, 0));
     return 77;
   }
 
   @Override
-  public void restore(InputStream in, long revisionBump) throws StorageException {
-    sound.maintenance().restore(in, revisionBump);
+  public void restore(SnapshotSource source, long revisionBump) throws StorageException {
+    sound.maintenance().restore(source, revisionBump);
   }
 
   @Override
@@ -130,9 +139,12 @@ final class FakeBackend implements StorageBackend, Maintenance {
   }
 
   @Override
-  public List<FileProblem> scrub() throws StorageException {
-    check();
-    return damage;
+  public Optional<Scrubbing> scrubbing() {
+    return Optional.of(
+        () -> {
+          check();
+          return damage;
+        });
   }
 
   @Override
@@ -157,5 +169,20 @@ final class FakeBackend implements StorageBackend, Maintenance {
       throw new StorageException(StorageException.Code.UNSUPPORTED, "no quotas");
     }
     sound.maintenance().quota(bytes);
+  }
+
+  @Override
+  public void awaitProgress() {}
+
+  @Override
+  public void setStalled(boolean isStalled) {}
+
+  /// Reads the snapshot in a backup, and returns the value of its entry.
+  static byte[] valueIn(InputStream backup) throws StorageException, IOException {
+    List<Entry> entries = new ArrayList<>();
+    BackupReader.readEntries(backup, entries::add);
+    assertThat(backup.readAllBytes()).isEmpty();
+    assertThat(entries).hasSize(1);
+    return entries.getFirst().value().toArray();
   }
 }

@@ -2,9 +2,12 @@ package io.binnacle.cluster.maintenance;
 
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.spi.storage.StorageProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Three members, the first of which leads; writes down what is asked of it.
@@ -27,11 +30,6 @@ final class FakeMembership implements Membership {
         new Member("a", "10.0.0.1:7001", Member.Role.LEADER, 12, 0),
         new Member("b", "10.0.0.2:7001", Member.Role.FOLLOWER, 11, 1),
         new Member("c", "10.0.0.3:7001", Member.Role.LEARNER, 2, 10));
-  }
-
-  @Override
-  public void addLearner(String id, String address) {
-    asked.add("add " + id);
   }
 
   @Override
@@ -60,5 +58,23 @@ final class FakeMembership implements Membership {
   @Override
   public Optional<String> leader() {
     return leaderless ? Optional.empty() : Optional.of("a");
+  }
+
+  @Override
+  public List<Member> joining() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  @Override
+  public void setRelease(Release release) {}
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return Map.of();
   }
 }

@@ -146,7 +146,7 @@ class ScheduledBackupsTest {
             "binnacle-20260301T230000.000Z.backup", "binnacle-20260302T050000.000Z.backup");
     try (BackupInput in =
         BackupFile.open(folder.resolve("b").resolve(files().getLast()), Optional.empty())) {
-      assertThat(in.readAllBytes()).containsExactly(1, 2, 3);
+      assertThat(FakeBackend.valueIn(in)).containsExactly(1, 2, 3);
     }
     assertThat(scraped()).contains("binnacle_backup_runs_total{result=\"success\"} 2\n");
   }
@@ -424,7 +424,7 @@ class ScheduledBackupsTest {
     Path file = folder.resolve("b").resolve(files().getFirst());
     assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("secret");
     try (BackupInput in = BackupFile.open(file, key)) {
-      assertThat(in.readAllBytes()).isEqualTo(storage.snapshot);
+      assertThat(FakeBackend.valueIn(in)).isEqualTo(storage.snapshot);
     }
   }
 

@@ -235,7 +235,7 @@ class StoreMaintenanceHandlerTest {
       assertThat(backup.header().store()).isEqualTo("fake");
       assertThat(backup.header().version()).isEqualTo("1.2.3");
       assertThat(backup.header().created()).isEqualTo(CLOCK.instant());
-      assertThat(backup.readAllBytes()).isEqualTo(storage.snapshot);
+      assertThat(FakeBackend.valueIn(backup)).isEqualTo(storage.snapshot);
       assertThat(backup.revision()).isEqualTo(77);
     }
   }

@@ -6,8 +6,10 @@ import io.binnacle.spi.storage.Leases;
 import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +70,6 @@ record FakeMember(String self, StorageBackend shared, Map<String, Boolean> runni
   }
 
   @Override
-  public void addLearner(String id, String address) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
   public void promote(String id) {
     throw new UnsupportedOperationException();
   }
@@ -90,5 +87,29 @@ record FakeMember(String self, StorageBackend shared, Map<String, Boolean> runni
   @Override
   public Optional<String> leader() {
     return Optional.empty();
+  }
+
+  @Override
+  public void awaitProgress() {}
+
+  @Override
+  public void setStalled(boolean isStalled) {}
+
+  @Override
+  public List<Member> joining() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  @Override
+  public void setRelease(Release release) {}
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return Map.of();
   }
 }

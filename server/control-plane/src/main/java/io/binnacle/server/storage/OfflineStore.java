@@ -1,5 +1,7 @@
 package io.binnacle.server.storage;
 
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextFile;
@@ -21,9 +23,11 @@ import io.binnacle.spi.storage.Capability;
 import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.storage.LastGoodState;
 import io.binnacle.spi.storage.ListOptions;
+import io.binnacle.spi.storage.Maintenance;
 import io.binnacle.spi.storage.Page;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.Salvage;
+import io.binnacle.spi.storage.SnapshotSource;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageStatus;
@@ -40,7 +44,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -132,57 +135,59 @@ public final class OfflineStore implements AutoCloseable {
   /// @param revisionBump by how much to advance the revision, so that it is above every revision
   ///   that the lost store may have acknowledged
   public void restore(InputStream snapshot, long revisionBump) throws SpiException {
+    restore(BackupReader.open(snapshot), revisionBump);
+  }
+
+  /// As [#restore(InputStream, long)], from a snapshot that is not a backup.
+  public void restore(SnapshotSource snapshot, long revisionBump) throws SpiException {
     storage.maintenance().restore(snapshot, revisionBump);
   }
 
   /// Raises the revision of a store that has gone back in time, and returns the new one.
   public long bumpRevision(long revisionBump) throws SpiException {
-    return storage.maintenance().bumpRevision(revisionBump);
+    return require(storage.maintenance().revisionRepair(), "raise its revision in place")
+        .bumpRevision(revisionBump);
   }
 
   /// Verifies all files of the store.
   ///
   /// @return the problems found
-  public List<String> verify() throws SpiException {
-    return storage.maintenance().verify();
+  public List<String> verify() throws StorageException {
+    return require(storage.maintenance().verification(), "verify its files").verify();
   }
 
   /// Whether the store can be restored, and keeps what it gets.
   public boolean keepsRestoredData() {
-    return storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
+    return storage.capabilities().contains(Capability.DURABLE);
   }
 
   /// Writes the state in the store's files as a snapshot, without changing them.
   ///
   /// @return empty when the store cannot do that
   public Optional<Salvage> salvage(OutputStream snapshot) throws StorageException {
-    return ifSupported(() -> storage.maintenance().salvage(snapshot));
+    Optional<Maintenance.Recovery> recovery = storage.maintenance().recovery();
+    return recovery.isEmpty()
+        ? Optional.empty()
+        : Optional.of(BackupWriter.write(snapshot, recovery.get()::salvage));
   }
 
   /// As [#salvage], but without the writes that damage has made unreadable, and all later ones.
   public Optional<LastGoodState> salvageLastGoodState(OutputStream snapshot)
       throws StorageException {
-    return ifSupported(() -> storage.maintenance().salvageLastGoodState(snapshot));
+    Optional<Maintenance.Recovery> recovery = storage.maintenance().recovery();
+    return recovery.isEmpty()
+        ? Optional.empty()
+        : Optional.of(BackupWriter.write(snapshot, recovery.get()::salvageLastGoodState));
   }
 
   /// Whether [#verify] finds a problem; false if the store cannot verify its files.
   public boolean isDamaged() throws StorageException {
-    return !ifSupported(storage.maintenance()::verify).orElse(List.of()).isEmpty();
+    return storage.maintenance().verification().isPresent() && !verify().isEmpty();
   }
 
-  private interface StoreCall<T> {
-    T call() throws StorageException;
-  }
-
-  private static <T> Optional<T> ifSupported(StoreCall<T> call) throws StorageException {
-    try {
-      return Optional.of(call.call());
-    } catch (StorageException e) {
-      if (e.reason() == StorageException.Code.UNSUPPORTED) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+  private static <T> T require(Optional<T> feature, String task) throws StorageException {
+    return feature.orElseThrow(
+        () -> new StorageException(StorageException.Code.UNSUPPORTED, "this store cannot " + task));
   }
 
   /// As [#salvage]. A store that cannot do that is started as a server would, and closed.
@@ -197,7 +202,7 @@ public final class OfflineStore implements AutoCloseable {
     try {
       requireNoOtherServers();
       // All at one revision, since a lease may expire meanwhile.
-      long revision = storage.maintenance().snapshot(snapshot);
+      long revision = BackupWriter.write(snapshot, storage.maintenance()::snapshot);
       ListOptions count = new ListOptions(ReadOptions.at(revision), 1, /* keysOnly= */ true);
       Page page = storage.store().list(KeyRange.all(), count);
       Bytes digest = storage.maintenance().hash(revision).digest();
@@ -266,7 +271,7 @@ public final class OfflineStore implements AutoCloseable {
 
   /// After [#restore], makes the store the only member of a cluster that replaces that of `former`.
   public void supersede(Salvage.Replica former) throws SpiException {
-    storage.maintenance().supersede(former);
+    require(storage.maintenance().recovery(), "replace a cluster").supersede(former);
   }
 
   /// Starts the store as a server would, reads its status and closes it.

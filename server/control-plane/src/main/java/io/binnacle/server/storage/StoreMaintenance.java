@@ -43,7 +43,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -171,8 +170,7 @@ public final class StoreMaintenance {
 
   /// Backups that the administrator has asked for fail visibly instead.
   private boolean isPossible(BackupSchedule schedule) {
-    return !schedule.isInDataDirectory()
-        || storage.capabilities().containsAll(Set.of(Capability.DURABLE, Capability.SNAPSHOTS));
+    return !schedule.isInDataDirectory() || storage.capabilities().contains(Capability.DURABLE);
   }
 
   public static BackupBudget backupBudget(

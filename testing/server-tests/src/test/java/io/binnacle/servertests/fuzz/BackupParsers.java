@@ -11,14 +11,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.hash.Sha256;
+import io.binnacle.apimachinery.storage.BackupReader;
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.cluster.backup.BackupInput;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupOutput;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.EntryTree;
-import io.binnacle.mvcc.StoreRevision;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /// The parsers of backups. As in [StoreParsers], inputs get the right checksum.
 final class BackupParsers {
@@ -36,7 +37,7 @@ final class BackupParsers {
 
   static List<Parser> all() throws Throwable {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Backup.write(new StoreRevision(4, EntryTree.of(ENTRIES), List.of()), LEASES, out);
+    BackupWriter.write(out, new Backup(4, new TreeMap<>(LEASES), ENTRIES)::writeTo);
     byte[] content = out.toByteArray();
     Optional<BackupKey> key =
         ((Optional<?>)
@@ -46,7 +47,7 @@ final class BackupParsers {
         Parser.ofBytes(
             "backup-content",
             List.of(Arrays.copyOf(content, content.length - SHA_BYTES)),
-            input -> Backup.read(new ByteArrayInputStream(withSha256(input)))),
+            input -> Backup.read(BackupReader.open(new ByteArrayInputStream(withSha256(input))))),
         backupFile("backup-file", content, Optional.empty(), Optional.empty()),
         backupFile("backup-file-encrypted", content, key, Optional.empty()),
         backupFile(

@@ -6,8 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.backend.h2.log.Frame;
-import io.binnacle.backend.h2.log.Row;
-import io.binnacle.backend.h2.log.StoreMutation;
 import io.binnacle.backend.raft.channel.ConnectionType;
 import io.binnacle.backend.raft.codec.LogEntryCodec;
 import io.binnacle.backend.raft.machine.Operation;
@@ -22,6 +20,8 @@ import io.binnacle.etcd.snapshot.EtcdSnapshot;
 import io.binnacle.etcd.snapshot.SnapshotReader;
 import io.binnacle.etcd.snapshot.SnapshotWriter;
 import io.binnacle.json.Json;
+import io.binnacle.mvcc.commit.Row;
+import io.binnacle.mvcc.commit.StoreMutation;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Condition;
 import io.binnacle.spi.storage.Entry;

@@ -7,10 +7,13 @@ import io.binnacle.spi.storage.CommitResult;
 import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
+import io.binnacle.spi.storage.Release;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageHealth;
+import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.spi.storage.Store;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -139,11 +142,6 @@ final class SimulatedStore implements DelegatingBackend, Membership {
   }
 
   @Override
-  public void addLearner(String id, String address) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
   public void promote(String id) {
     throw new UnsupportedOperationException();
   }
@@ -151,5 +149,23 @@ final class SimulatedStore implements DelegatingBackend, Membership {
   @Override
   public void moveLeadership(String id) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<Member> joining() {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, StorageProblem> memberProblems() {
+    return Map.of();
+  }
+
+  @Override
+  public void setRelease(Release release) {}
+
+  @Override
+  public Map<String, Optional<Release>> releases() {
+    return Map.of();
   }
 }

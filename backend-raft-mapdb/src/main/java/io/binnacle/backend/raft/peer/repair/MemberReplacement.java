@@ -1,10 +1,10 @@
 package io.binnacle.backend.raft.peer.repair;
 
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.backend.raft.peer.log.LastIndexFile;
 import io.binnacle.backend.raft.peer.membership.MemberAddressFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
 import io.binnacle.backend.raft.peer.membership.PendingRejoin;
-import io.binnacle.files.DirectorySize;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;

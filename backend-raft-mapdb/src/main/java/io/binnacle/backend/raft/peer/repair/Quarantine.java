@@ -1,9 +1,9 @@
 package io.binnacle.backend.raft.peer.repair;
 
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.backend.raft.peer.log.FileBuffer;
 import io.binnacle.backend.raft.peer.log.FileCorruption;
 import io.binnacle.backend.raft.peer.log.FileProblems;
-import io.binnacle.files.DirectorySize;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.Fsync;

@@ -1,11 +1,11 @@
 package io.binnacle.backend.raft.peer.repair;
 
+import io.binnacle.apimachinery.storage.DirectorySize;
 import io.binnacle.backend.raft.peer.health.MemberProblems;
 import io.binnacle.backend.raft.peer.log.DiskSpace;
 import io.binnacle.backend.raft.peer.log.FileCorruption;
 import io.binnacle.backend.raft.peer.log.LogFile;
 import io.binnacle.backend.raft.peer.membership.MemberIdentity;
-import io.binnacle.files.DirectorySize;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.FreeDiskSpace;
 import io.binnacle.spi.SpiException;

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apimachinery.storage.BackupReader;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
@@ -132,7 +133,7 @@ public final class ExportCommand {
   private static Backup read(String source, BackupInput input, ValueSpool values)
       throws IOException, SpiException {
     try {
-      Backup backup = Backup.read(input, values::offload);
+      Backup backup = Backup.read(BackupReader.open(input), values::offload);
       input.verifyRest();
       return backup;
     } catch (StorageException e) {

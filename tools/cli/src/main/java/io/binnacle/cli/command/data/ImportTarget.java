@@ -9,8 +9,6 @@ import io.binnacle.files.ReadAccess;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.EntryTree;
-import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.server.storage.StoreOnlyData;
@@ -19,13 +17,10 @@ import io.binnacle.settings.Setting;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.tls.ImportedPki;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -109,23 +104,14 @@ final class ImportTarget {
 
   /// Only a restore gives a store keys with revisions of the caller's choice.
   private void restore(Path staging, StoreState contents, long revisionBump, PluginRegistry plugins)
-      throws IOException, SpiException {
-    Path backup = staging.resolve("import.backup");
-    StoreRevision revision =
-        new StoreRevision(contents.revision(), EntryTree.of(contents.entries()), List.of());
-    DurableFile.write(
-        backup,
-        staging.resolve("import.backup.new"),
-        ReadAccess.OWNER,
-        out -> Backup.write(revision, new TreeMap<>(contents.leaseMillis()), out));
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(backup));
-        OfflineStore empty = OfflineStore.of(staging, store, plugins)) {
-      empty.restore(in, revisionBump);
+      throws SpiException {
+    Backup backup =
+        new Backup(contents.revision(), new TreeMap<>(contents.leaseMillis()), contents.entries());
+    try (OfflineStore empty = OfflineStore.of(staging, store, plugins)) {
+      empty.restore(backup.source(), revisionBump);
     } catch (StorageException e) {
       throw new StartException(
           e.kind(), "the store " + store.name() + " rejected the import: " + e.getMessage(), e);
-    } finally {
-      Files.delete(backup);
     }
   }
 }

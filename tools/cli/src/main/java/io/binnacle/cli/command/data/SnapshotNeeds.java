@@ -2,10 +2,10 @@ package io.binnacle.cli.command.data;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
+import io.binnacle.apimachinery.storage.BackupReader;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.registry.EncryptedValue;
 import io.binnacle.kernel.registry.StorageKeys;
-import io.binnacle.mvcc.Backup;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageException;
@@ -38,7 +38,7 @@ record SnapshotNeeds(List<String> caHashes, Map<Key, Long> undecryptable) {
     SnapshotNeeds needs =
         new SnapshotNeeds(new ArrayList<>(), new TreeMap<>(Comparator.comparing(Key::description)));
     try {
-      Backup.readEntries(snapshot, entry -> needs.add(entry, encryption));
+      BackupReader.readEntries(snapshot, entry -> needs.add(entry, encryption));
       return Optional.of(needs);
     } catch (StorageException otherFormat) {
       return Optional.empty();

@@ -2,6 +2,7 @@ package io.binnacle.cli.command.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.storage.BackupWriter;
 import io.binnacle.cli.command.CommandRun;
 import io.binnacle.cli.datadirectory.DataDirectory;
 import io.binnacle.kernel.plugin.ExtensionChoice;
@@ -9,21 +10,20 @@ import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.kernel.plugin.PluginSections;
 import io.binnacle.mvcc.Backup;
-import io.binnacle.mvcc.EntryTree;
-import io.binnacle.mvcc.StoreRevision;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.server.storage.OfflineStore;
 import io.binnacle.spi.storage.Entry;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -55,10 +55,10 @@ class MigrateCommandTest {
     plugins.close();
   }
 
-  private static byte[] snapshot() throws IOException {
+  private static byte[] snapshot() throws StorageException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Backup.write(
-        new StoreRevision(42, EntryTree.of(ENTRIES), List.of()), Map.of(LEASE, HOUR_MILLIS), out);
+    BackupWriter.write(
+        out, new Backup(42, new TreeMap<>(Map.of(LEASE, HOUR_MILLIS)), ENTRIES)::writeTo);
     return out.toByteArray();
   }
 
