@@ -27,10 +27,12 @@ final class KitBuilder {
           "spi",
           "lib/apimachinery",
           "lib/embedded",
+          "lib/mvcc",
           "lib/threads",
           "lib/views",
           "distribution/launcher",
           "kits/binnacle-test",
+          "kits/engine-tck",
           "kits/plugin-test",
           "kits/spi-tck");
 

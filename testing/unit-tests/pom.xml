@@ -41,6 +41,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>engine-tck</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
@@ -150,6 +155,13 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>mvcc</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>engine-tck</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

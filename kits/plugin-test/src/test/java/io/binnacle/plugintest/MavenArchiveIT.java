@@ -44,7 +44,8 @@ class MavenArchiveIT {
             .map(f -> f.split("/", -1)[2])
             .toList();
     assertThat(artifacts)
-        .contains("spi", "views", "spi-tck", "embedded", "binnacle-test", "plugin-test");
+        .contains(
+            "spi", "views", "spi-tck", "engine-tck", "embedded", "binnacle-test", "plugin-test");
     StringBuilder poms = new StringBuilder();
     for (String file : result.out().lines().filter(name -> name.endsWith(".pom")).toList()) {
       if (!file.startsWith("io/binnacle/binnacle/")) {
