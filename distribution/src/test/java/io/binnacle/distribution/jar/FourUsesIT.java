@@ -4,7 +4,6 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.Tier;
@@ -13,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,21 +94,8 @@ class FourUsesIT {
   private void buildPluginOfQuickStart(Path jar) throws IOException {
     String page = Files.readString(Checkout.resolve("docs/getting-started/plugin.md"));
     String code = JAVA_BLOCK.matcher(page).results().findFirst().orElseThrow().group(1);
-    Path source = Files.writeString(folder.resolve("ReplicaLimitPlugin.java"), code);
-    Path classes = folder.resolve("classes");
-    run("javac", "-cp", JarServer.jar(), "-d", classes, source);
-    Path services = Files.createDirectories(classes.resolve("META-INF/services"));
-    Files.writeString(services.resolve("io.binnacle.spi.Plugin"), "com.example.ReplicaLimitPlugin");
-    Path manifest =
-        Files.writeString(
-            folder.resolve("manifest.txt"),
-            "Binnacle-Plugin: replica-limit\nBinnacle-Plugin-Version: 1.0\nBinnacle-Spi: 1.0\n");
-    run("jar", "--create", "--file", jar, "--manifest", manifest, "-C", classes, ".");
-  }
-
-  private static void run(String tool, Object... arguments) {
-    String[] words = Stream.of(arguments).map(Object::toString).toArray(String[]::new);
-    assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, words))
-        .isZero();
+    new SourcePlugin(
+            "replica-limit", "1.0", "1.0", "com.example.ReplicaLimitPlugin", code, Map.of())
+        .write(jar, folder);
   }
 }
