@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cluster.release.ClusterVersion;
+import io.binnacle.cluster.release.PluginBuild;
+import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
@@ -157,6 +159,22 @@ class VersionChangeTest {
       member.noSpaceFor = Optional.empty();
       eventually(() -> store.state.read(key, ReadOptions.latest()).entry().isPresent());
     }
+  }
+
+  @Test
+  void anEntryHasThePluginsOfItsServer() throws Exception {
+    store.servers = List.of("a", "b");
+    write(
+        "/binnacle/kubernetes-servers/b",
+        """
+        {"store": "test", "version": "1.36", "notes": {}, "plugins": {"teams": {"version": "1.2", "checksum": "0badf00d"}}}""");
+
+    assertThat(
+            new ServerVersions(store.member("a"), "a", KubernetesRelease.DEFAULT, Map.of())
+                .all()
+                .getLast()
+                .plugins())
+        .containsExactly(Map.entry("teams", new PluginBuild("1.2", "0badf00d")));
   }
 
   /// Every later release reads the entries of the servers.
