@@ -46,8 +46,9 @@ import java.util.List;
 public interface Plugin {
 
   /// Returns the record of the plugin's settings, which the server reads from the section
-  /// `plugins.NAME`. Every factory and every [SharedService] with this type gets them.
-  /// [ExtensionDefinition] describes such a record.
+  /// `plugins.NAME`. Every factory and every [SharedService] with this type gets them. A store
+  /// needs another type, because its settings belong to one server. [ExtensionDefinition] describes
+  /// such a record.
   default Class<? extends Record> configType() {
     return NoConfig.class;
   }

@@ -155,9 +155,10 @@ public interface PluginContext extends ExtensionContext {
   /// Returns the informer of a resource. While the resource is not served, it has no objects.
   ///
   /// A controller needs the permissions `list` and `watch` for the resource in all namespaces, or
-  /// it does not start. If it is running already, this method throws an unchecked exception, which
-  /// the controller should not catch: its key is then retried. In other extensions, a read waits
-  /// until the informer has all objects, and fails the current request if that takes ten seconds.
+  /// it does not start, unless its plugin has installed the CRD. If it is running already, this
+  /// method throws an unchecked exception, which the controller should not catch: its key is then
+  /// retried. In other extensions, a read waits until the informer has all objects, and fails the
+  /// current request if that takes ten seconds.
   Informer informer(GroupVersionResource resource);
 
   /// The directory of the server's own certificates and keys: `ca.crt` and `ca.key` of its

@@ -43,8 +43,6 @@ public final class ServiceAccountAuthenticator implements Authenticator {
   private static final Duration CACHE_DURATION = Duration.ofSeconds(10);
   private static final int MAX_CACHED_TOKENS = 4_096;
 
-  ;
-
   /// The configuration; issuers, public keys and audiences come from the server.
   ///
   /// @param lookup whether a legacy token is valid only while its Secret still contains it

@@ -119,7 +119,7 @@ class PluginLifecycleIT {
           .contains(
               "teams.example.com, with its custom resources (1)",
               "serviceaccounts/teams in kube-system")
-          .doesNotContain("namespaces/default");
+          .containsSubsequence("Kept, because", "namespaces/default");
       eventually(WITHIN, () -> a.get(TEAMS + "/red").text().contains("example.com/team"));
       assertThat(a.run("plugins", "uninstall", "teams", "--yes")).contains("uninstalled teams");
       assertThat(b.log()).contains("journal: finalized red");

@@ -125,7 +125,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /// Creates metrics that have kube-apiserver's names.
-  public Meters kubernetesMeters() {
+  public PrefixedMeters kubernetesMeters() {
     return new PrefixedMeters(registry, helpTexts, "", DEFAULT_BUCKETS);
   }
 

@@ -13,7 +13,7 @@ import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -24,7 +24,7 @@ public final class PrefixedMeters implements Meters, AutoCloseable {
   private final Map<String, String> helpTexts;
   private final String prefix;
   private final List<Duration> defaultBuckets;
-  private final Map<Collector, Runnable> removals = new ConcurrentHashMap<>();
+  private final List<Runnable> removals = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
   /// @param helpTexts by exported name
@@ -114,19 +114,29 @@ public final class PrefixedMeters implements Meters, AutoCloseable {
     Supplier<Collector> creator =
         () -> builder.get().name(name).help(help).constLabels(labels).build();
     // A worker that outlives its controller must not bring a series back.
-    Collector metric = isClosed ? creator.get() : registry.series(name, labels, creator);
-    removals.computeIfAbsent(metric, _ -> () -> registry.removeSeries(name, labels, metric));
+    Collector metric =
+        isClosed
+            ? creator.get()
+            : registry.series(
+                name,
+                labels,
+                () -> {
+                  Collector created = creator.get();
+                  removals.add(() -> registry.removeSeries(name, labels, created));
+                  return created;
+                });
     if (!type.isInstance(metric)) {
       throw new IllegalArgumentException("the metric " + name + " exists with another type");
     }
     return type.cast(metric);
   }
 
-  /// Removes the series, so that the next instance of the extension gets its own.
+  /// Removes the series that were created here, so that the next instance of the extension gets its
+  /// own.
   @Override
   public void close() {
     isClosed = true;
-    removals.values().forEach(Runnable::run);
+    removals.forEach(Runnable::run);
     removals.clear();
   }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.InvokeDynamicEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
@@ -75,6 +76,7 @@ final class LinkCheck {
         case ClassEntry type -> visit(type.asInternalName());
         case MemberRefEntry member when member.owner().asInternalName().startsWith(SPI) ->
             checkUse(member);
+        case InvokeDynamicEntry lambda -> checkLambda(lambda);
         case Utf8Entry text -> {
           for (String type :
               SPI_TYPE.matcher(text.stringValue()).results().map(MatchResult::group).toList()) {
@@ -98,6 +100,25 @@ final class LinkCheck {
     load(member.owner().asInternalName())
         .filter(owner -> membersOf(owner).noneMatch((name + descriptor)::equals))
         .ifPresent(owner -> report("uses", signature(owner, name, descriptor)));
+  }
+
+  private void checkLambda(InvokeDynamicEntry lambda) {
+    String type = lambda.typeSymbol().returnType().descriptorString();
+    if (type.startsWith("L" + SPI)) {
+      load(type.substring(1, type.length() - 1)).stream()
+          .flatMap(implemented -> Arrays.stream(implemented.getMethods()))
+          .filter(
+              method ->
+                  Modifier.isAbstract(method.getModifiers())
+                      && !lambda.name().equalsString(method.getName()))
+          .forEach(this::reportMissing);
+    }
+  }
+
+  private void reportMissing(Method method) {
+    report(
+        "does not implement",
+        signature(method.getDeclaringClass(), method.getName(), descriptorOf(method)));
   }
 
   private static Stream<String> membersOf(Class<?> type) {
@@ -131,7 +152,7 @@ final class LinkCheck {
         continue;
       }
       if (Modifier.isAbstract(method.getModifiers()) && !Modifier.isAbstract(type.getModifiers())) {
-        report("does not implement", signature(declaring, method.getName(), descriptorOf(method)));
+        reportMissing(method);
       }
       code.methods().stream()
           .map(

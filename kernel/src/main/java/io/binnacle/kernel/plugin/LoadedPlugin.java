@@ -10,7 +10,7 @@ import java.util.List;
 /// @param name its name
 /// @param version its own version
 /// @param source the jar or folder it came from; `built-in` for those in Binnacle's own jar
-/// @param checksum tells apart two builds with one version; empty for a built-in plugin
+/// @param checksum tells apart two builds with one version
 /// @param configType the record of the settings that its extensions share
 /// @param manifests the files with the objects that it needs
 /// @param extensions the extensions that it provides

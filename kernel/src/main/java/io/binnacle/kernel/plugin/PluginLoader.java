@@ -9,8 +9,10 @@ import io.binnacle.spi.SpiVersion;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Loads the built-in plugins and those in the plugin folder into a new [PluginRegistry]. Confined
@@ -173,10 +176,21 @@ final class PluginLoader {
             origin.plugin(),
             origin.version(),
             origin.source(),
-            origin.checksum(),
+            checksum(origin.checksum(), manifests),
             configType(providers),
             manifests,
             provided);
+    for (ProvidedExtension each : provided) {
+      // Backups leave out a store's section, so that a restored server does not use the original's
+      // data.
+      if (each.point().equals(ExtensionPoint.STORAGE)
+          && plugin.shares(each.factory().configType())) {
+        throw new PluginException(
+            "the store \""
+                + each.name()
+                + "\" needs a record of its own for its settings, not that of Plugin.configType");
+      }
+    }
     for (ProvidedExtension each : provided) {
       Extension extension =
           new Extension(each.point(), each.factory(), each.name(), plugin, origin.boundary());
@@ -184,6 +198,14 @@ final class PluginLoader {
       extensions.add(extension);
     }
     plugins.add(plugin);
+  }
+
+  /// A manifest can be in a library, or below `META-INF`, which the checksum of the jar leaves out.
+  private static String checksum(String ofJar, List<LoadedPlugin.ManifestFile> manifests) {
+    CRC32C sum = new CRC32C();
+    sum.update(ofJar.getBytes(StandardCharsets.UTF_8));
+    manifests.forEach(file -> sum.update(file.content().unsafeArray()));
+    return HexFormat.of().toHexDigits((int) sum.getValue());
   }
 
   private static Class<? extends Record> configType(List<Plugin> providers) throws PluginException {

@@ -1,6 +1,7 @@
 package io.binnacle.kernel.plugin;
 
 import java.io.Closeable;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -76,21 +77,23 @@ final class PrivateJarCopy implements Closeable {
     try {
       URI path = new URI(null, null, "/" + name, null);
       return Optional.of(
-          URL.of(new URI("jar:" + location + "!" + path.getRawPath()), new EntryHandler(entry)));
+          URL.of(new URI("jar:" + location + "!" + path.getRawPath()), new EntryHandler()));
     } catch (URISyntaxException | MalformedURLException e) {
       throw new IllegalArgumentException("not the name of a resource: " + name, e);
     }
   }
 
   private final class EntryHandler extends URLStreamHandler {
-    private final JarEntry entry;
-
-    EntryHandler(JarEntry entry) {
-      this.entry = entry;
-    }
-
+    /// A URL that is resolved against another keeps its handler.
     @Override
-    protected URLConnection openConnection(URL url) {
+    protected URLConnection openConnection(URL url) throws IOException {
+      String path = url.getPath();
+      JarEntry entry =
+          copy.getJarEntry(
+              URI.create(path.substring(path.lastIndexOf("!/") + 1)).getPath().substring(1));
+      if (entry == null) {
+        throw new FileNotFoundException(url.toString());
+      }
       return new URLConnection(url) {
         @Override
         public void connect() {}

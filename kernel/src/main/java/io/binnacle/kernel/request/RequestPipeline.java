@@ -88,10 +88,20 @@ public final class RequestPipeline {
   ///
   /// @param unauthenticated the handlers of paths that need no authentication
   /// @param forServer whether the request is the server's own or that of one of its controllers
+  /// @param hasSeat whether it is part of a request that flow control has admitted
   private record NetworkHandlers(
       List<SelfAuthenticatingHandler> unauthenticated,
       AggregatedApiFinder aggregated,
-      boolean forServer) {
+      boolean forServer,
+      boolean hasSeat) {
+
+    NetworkHandlers(
+        List<SelfAuthenticatingHandler> unauthenticated,
+        AggregatedApiFinder aggregated,
+        boolean forServer) {
+      this(unauthenticated, aggregated, forServer, /* hasSeat= */ false);
+    }
+
     static final NetworkHandlers NONE =
         new NetworkHandlers(List.of(), _ -> Optional.empty(), /* forServer= */ true);
   }
@@ -210,6 +220,17 @@ public final class RequestPipeline {
         _ -> user);
   }
 
+  /// Handles a request that a plugin makes as the user of the request that it is serving. It needs
+  /// no seat of its own: if the outer requests held all seats of their level, none of them could go
+  /// on.
+  public Response handleWithinRequest(UserInfo user, RawRequest raw) {
+    return handle(
+        raw,
+        new NetworkHandlers(
+            List.of(), network.aggregated(), /* forServer= */ true, /* hasSeat= */ true),
+        _ -> user);
+  }
+
   /// Processes a request, converts a failure to its error response, and adds metrics and common
   /// headers.
   private Response handle(
@@ -314,7 +335,7 @@ public final class RequestPipeline {
         };
     Supplier<Response> inTurn =
         () ->
-            isUnlimited(request.info())
+            handlers.hasSeat() || isUnlimited(request.info())
                 ? handler.apply(() -> {})
                 : limited.handle(arrivalOf(impersonated, handlers), request.raw(), handler);
     return handlers.equals(NetworkHandlers.NONE)

@@ -43,6 +43,7 @@ class LinkCheckTest {
           controller.ChangeTrigger | public class ChangeTrigger {} | static class Later { ChangeTrigger trigger; } | it uses ChangeTrigger: use Trigger
           PeerNetwork | public interface PeerNetwork { void gone(int times); } | void call(PeerNetwork peers) { peers.gone(1); } | it uses PeerNetwork.gone(int): see the changelog
           controller.Controller | public interface Controller {} | static class Idle implements Controller {} | it does not implement Controller.triggers(): return the triggers
+          controller.Controller | public interface Controller { void reconcile(); } | Controller idle = () -> {}; | it does not implement Controller.triggers()
           admission.Mutation | public interface Mutation {} | static abstract class Both implements io.binnacle.spi.admission.MutatingAdmission { public Mutation mutate(io.binnacle.spi.admission.AdmissionRequest r, io.binnacle.spi.admission.AdmissionContext c) { return null; } } | it overrides MutatingAdmission.mutate(AdmissionRequest, AdmissionContext): implement only
           """)
   void aJarThatDoesNotLinkPreventsStartup(

@@ -63,7 +63,6 @@ class RequestPipelineTest {
   private volatile boolean allowed = true;
   private OperationDispatcher operations = request -> ok();
   private List<String> tokenWarnings = List.of();
-  ;
 
   /// What was passed on to another server.
   private final List<AuthorizedCall> passedOn = new ArrayList<>();
@@ -391,6 +390,16 @@ class RequestPipelineTest {
             });
     assertThat(pipeline().handle(request("/apis/elsewhere/v1")).headers())
         .contains(new Header("Cache-Control", "no-cache, private"));
+  }
+
+  @Test
+  void aRequestWithinAnotherNeedsNoSeat() {
+    limiter = _ -> new RequestLimiter.Refused(1, List.of());
+
+    assertThat(pipeline().handleForController(ALICE, request("/api/v1/gizmos")).status())
+        .isEqualTo(429);
+    assertThat(pipeline().handleWithinRequest(ALICE, request("/api/v1/gizmos")).status())
+        .isEqualTo(200);
   }
 
   @Test

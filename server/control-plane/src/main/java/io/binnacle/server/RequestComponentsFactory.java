@@ -126,11 +126,13 @@ final class RequestComponentsFactory {
             options.tokens().audiences());
     AuthorizationChain authorization =
         new AuthorizationChain(
-            List.of(ControllerAccount.AUTHORIZER),
-            startAuthorizers(),
+            // An authorizer that fails closed cannot read its rules yet when the first probes
+            // arrive.
             List.of(
-                new StartupHealthAuthorizer(runtime.lifecycle()::hasStarted),
-                new DashboardAuthorizer()));
+                ControllerAccount.AUTHORIZER,
+                new StartupHealthAuthorizer(runtime.lifecycle()::hasStarted)),
+            startAuthorizers(),
+            List.of(new DashboardAuthorizer()));
     ApiAggregator aggregation =
         new ApiAggregator(
             api::enabledCatalog,

@@ -163,6 +163,8 @@ class VersionChangeTest {
 
   @Test
   void anEntryHasThePluginsOfItsServer() throws Exception {
+    StoreMember member = store.member("a");
+    member.replicated = false;
     store.servers = List.of("a", "b");
     write(
         "/binnacle/kubernetes-servers/b",
@@ -170,7 +172,7 @@ class VersionChangeTest {
         {"store": "test", "version": "1.36", "notes": {}, "plugins": {"teams": {"version": "1.2", "checksum": "0badf00d"}}}""");
 
     assertThat(
-            new ServerVersions(store.member("a"), "a", KubernetesRelease.DEFAULT, Map.of())
+            new ServerVersions(member, "a", KubernetesRelease.DEFAULT, Map.of())
                 .all()
                 .getLast()
                 .plugins())

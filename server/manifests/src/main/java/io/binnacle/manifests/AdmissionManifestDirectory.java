@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The `staticManifestsDir` of one admission plugin. Thread-safe.
@@ -40,13 +41,14 @@ public final class AdmissionManifestDirectory {
   /// Passes all objects to the listener now, and after each change that leaves all files valid.
   ///
   /// @throws SpiException when the directory cannot be used now
-  public void watch(FileWatcher watcher, Consumer<List<ObjectValue>> listener) throws SpiException {
+  public Supplier<?> watch(FileWatcher watcher, Consumer<List<ObjectValue>> listener)
+      throws SpiException {
     if (!MANIFEST_BASED_ADMISSION_CONTROL_CONFIG.isEnabledIn(catalog.features())) {
       throw SpiException.misconfigured(
           "staticManifestsDir requires the ManifestBasedAdmissionControlConfig feature gate to be"
               + " enabled");
     }
-    watcher.watchDirectory(directory, this::files, () -> load(listener));
+    return watcher.watchDirectory(directory, this::files, () -> load(listener));
   }
 
   private List<ObjectValue> load(Consumer<List<ObjectValue>> listener) throws SpiException {

@@ -123,8 +123,8 @@ public final class AuthorizerSettings {
     List<String> modes = modes(configuration);
     NameList list = new NameList(configuration.pluginNames(mode));
     list.requireKnownRemovals(configuration, mode, DEFAULTS);
-    if (modes.isEmpty() && !list.removed().isEmpty()) {
-      throw configuration.error(mode, "leaves no authorizer; add * to keep the other defaults");
+    if (modes.isEmpty() && !list.items().isEmpty()) {
+      throw configuration.error(mode, "leaves no authorizer");
     }
     Set<String> seen = new HashSet<>();
     for (String name : modes) {

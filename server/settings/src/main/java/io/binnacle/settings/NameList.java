@@ -4,14 +4,24 @@ import io.binnacle.apimachinery.name.Suggestion;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A list of extensions in the syntax of `--controllers`: `*` stands for the defaults, `NAME` adds
-/// an extension, and `-NAME` removes one.
+/// an extension, `-NAME` removes one. A list of only removals starts from the defaults, and `-*`
+/// alone selects nothing.
 public record NameList(List<String> items) {
   private static final String DEFAULTS = "*";
+  private static final String NONE = "-*";
 
   public NameList {
-    items = List.copyOf(items);
+    boolean onlyRemoves =
+        !items.isEmpty()
+            && !items.contains(NONE)
+            && items.stream().allMatch(item -> item.startsWith("-"));
+    items =
+        onlyRemoves
+            ? Stream.concat(Stream.of(DEFAULTS), items.stream()).toList()
+            : List.copyOf(items);
   }
 
   /// Returns the selected names in their order, with the defaults in the place of `*`. A default
@@ -36,7 +46,7 @@ public record NameList(List<String> items) {
 
   public List<String> removed() {
     return items.stream()
-        .filter(item -> item.startsWith("-"))
+        .filter(item -> item.startsWith("-") && !item.equals(NONE))
         .map(item -> item.substring(1))
         .toList();
   }

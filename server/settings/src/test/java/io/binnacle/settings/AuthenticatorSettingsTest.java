@@ -47,7 +47,7 @@ class AuthenticatorSettingsTest {
           --oidc-issuer-url=https://i --oidc-client-id=c        | client-certificate service-account oidc anonymous
           --authentication-config=f --anonymous-auth=false      | client-certificate service-account oidc anonymous
           --authentication-token-webhook-config-file=k          | client-certificate service-account token-webhook anonymous
-          --authenticators=*,-client-certificate                | service-account anonymous
+          --authenticators=-client-certificate                  | service-account anonymous
           --authenticators=service-account --client-ca-file=c   | service-account client-certificate anonymous
           --authenticators=token-file,-client-certificate --service-account-key-file=k | token-file service-account anonymous
           --authenticators=anonymous,-client-certificate --basic-auth-file=p        | password-file anonymous
@@ -68,7 +68,7 @@ class AuthenticatorSettingsTest {
       textBlock =
           """
           --authenticators=api-keys                          | admin.kubeconfig
-          --authenticators=-anonymous                        | admin.kubeconfig
+          --authenticators=-*                                | admin.kubeconfig
           --authenticators=*,-anonymus                       | did you mean "anonymous"
           --authenticators=*,-token-file --token-auth-file=t | which another flag enables
           """)

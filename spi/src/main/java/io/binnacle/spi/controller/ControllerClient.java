@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /// Reads and writes API objects through the server's ordinary pipeline: authorized, admitted and
 /// audited as the client's user. [#get], [#list] and [#follow] read the cache: they are authorized,
-/// but not audited. Thread-safe.
+/// but not audited. A controller may always read the custom resources of its plugin's CRDs.
+/// Thread-safe.
 ///
 /// Names may come from users. A request fails with status 400, and is not sent, if a name,
 /// namespace, subresource, group, version or resource is `.` or `..` or contains `/` or `%`, or if

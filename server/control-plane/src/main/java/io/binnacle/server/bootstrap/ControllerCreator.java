@@ -71,6 +71,7 @@ final class ControllerCreator {
     private final Optional<AuthorizedReader> reader;
     private final LoopbackClient client;
     private final Extensions.ScopedController created;
+    private volatile boolean isInstalled;
 
     Instance(
         ExtensionChoice choice,
@@ -129,6 +130,7 @@ final class ControllerCreator {
           sources.add(objects);
         }
         pluginObjects.addController(plugin, name, sources);
+        isInstalled = true;
         return;
       }
       if (account.isPresent()) {
@@ -182,7 +184,11 @@ final class ControllerCreator {
 
     @Override
     public void release() {
-      pluginObjects.removeController(plugin, name);
+      // An invalid object stays on record, so that `doctor` reports it between the attempts to
+      // start.
+      if (isInstalled) {
+        pluginObjects.removeController(plugin, name);
+      }
       created.scope().close();
     }
   }

@@ -330,10 +330,16 @@ public final class Extensions implements AutoCloseable {
   }
 
   <S> S service(LoadedPlugin plugin, SharedService<?, S> service) throws SpiException {
-    return shared.get(
-        plugin,
-        service,
-        () -> context(new Identity(plugin, ExtensionPoint.PLUGINS, plugin.name()), serverAccess()));
+    Access access = serverAccess();
+    try {
+      return shared.get(
+          plugin,
+          service,
+          () -> context(new Identity(plugin, ExtensionPoint.PLUGINS, plugin.name()), access));
+    } catch (SpiException | RuntimeException e) {
+      access.scope().close();
+      throw e;
+    }
   }
 
   Optional<PeerNetwork> peers() {

@@ -73,7 +73,7 @@ final class ServerPluginContext implements PluginContext, StoreContext {
   private final Extensions extensions;
   private final Access access;
   private final PrefixedMeters meters;
-  private final Meters kubernetesMeters;
+  private final PrefixedMeters kubernetesMeters;
   private final RandomGenerator random;
   private final MemoryAccounting memory =
       new BudgetAccounting(MemoryBudget.ofProcess().withOwnClients());
@@ -100,6 +100,7 @@ final class ServerPluginContext implements PluginContext, StoreContext {
     this.kubernetesMeters = runtime.metrics().kubernetesMeters();
     this.random = runtime.random();
     access.scope().onClose(meters::close);
+    access.scope().onClose(kubernetesMeters::close);
   }
 
   @Override
@@ -238,8 +239,9 @@ final class ServerPluginContext implements PluginContext, StoreContext {
   @Override
   public ClientCertificateVerifier clientCertificateVerifier(Path file) throws SpiException {
     Supplier<List<X509Certificate>> cas =
-        runtime.fileWatcher().watch(List.of(file), () -> PemFile.read(file).certificates());
+        watchFiles(List.of(file), () -> PemFile.read(file).certificates());
     server.otherCas().add(cas);
+    access.scope().onClose(() -> server.otherCas().remove(cas));
     ClientCertificates certificates = new ClientCertificates(cas, clock(), _ -> {});
     return presented -> {
       if (presented.isEmpty()) {
@@ -263,8 +265,10 @@ final class ServerPluginContext implements PluginContext, StoreContext {
     ConfigurationMetrics metrics =
         runtime.configurationMetrics(
             "manifest_admission", "plugin", AdmissionChain.metricsName(identity.name()));
-    new AdmissionManifestDirectory(directory, kinds, server.api().builtIn(), metrics)
-        .watch(runtime.fileWatcher(), listener);
+    Supplier<?> watch =
+        new AdmissionManifestDirectory(directory, kinds, server.api().builtIn(), metrics)
+            .watch(runtime.fileWatcher(), listener);
+    access.scope().onClose(() -> runtime.fileWatcher().unwatch(watch));
   }
 
   @Override

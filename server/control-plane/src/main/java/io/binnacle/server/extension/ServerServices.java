@@ -131,7 +131,7 @@ final class ServerServices implements AutoCloseable {
     return new LoopbackClient(
             new AuthorizedReader(api.objects(), user, current.authorization(), _ -> false),
             fieldManager,
-            request -> current.pipeline().handleForController(user, request))
+            request -> current.pipeline().handleWithinRequest(user, request))
         .recordingWith(events);
   }
 

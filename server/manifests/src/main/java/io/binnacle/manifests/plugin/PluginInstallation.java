@@ -37,6 +37,8 @@ final class PluginInstallation {
   private static final String FIELD_MANAGER = "binnacle-plugin";
   private static final String VERSION = "binnacle.io/plugin-version";
   private static final String CHECKSUM = "binnacle.io/plugin-checksum";
+  private static final Set<String> ADOPTED_GROUPS =
+      Set.of("apiextensions.k8s.io", "rbac.authorization.k8s.io", "admissionregistration.k8s.io");
   private static final Duration CRD_TIMEOUT = Duration.ofSeconds(30);
 
   private final Rollout rollout;
@@ -45,6 +47,7 @@ final class PluginInstallation {
   private Optional<ObjectValue> storedRecord = Optional.empty();
   private PluginRecord record = PluginRecord.EMPTY;
   private Optional<Hold> hold = Optional.empty();
+  private boolean isReinstallation;
 
   PluginInstallation(Rollout rollout, PluginObjects.Cluster cluster) {
     this.rollout = rollout;
@@ -66,6 +69,7 @@ final class PluginInstallation {
     if (ofAll.isPresent()) {
       return ofAll;
     }
+    isReinstallation = record.version().isEmpty();
     // First, so that no lower version writes again, and an uninstallation finds every object.
     save(
         record.with(
@@ -172,11 +176,8 @@ final class PluginInstallation {
                         + "="
                         + rollout.plugin()));
       }
-    } else if (stored.isEmpty() || (!isCurrent(stored.get()) && mayChange(stored.get()))) {
-      client.apply(item.address(), marked(value));
-      log(
-          item,
-          stored.isEmpty() ? "created an object of a plugin" : "updated an object of a plugin");
+    } else if (stored.isEmpty() || (!isCurrent(item, stored.get()) && mayChange(stored.get()))) {
+      logWrite(item, stored, client.apply(item.address(), marked(value)));
     }
   }
 
@@ -184,15 +185,14 @@ final class PluginInstallation {
       BootstrapObjects source, Item item, ObjectValue value, Optional<ObjectValue> stored)
       throws ApiFailure {
     if (stored.isEmpty()) {
-      client.requests().create(item.address(), item.namespace(), marked(value));
-      log(item, "created an object of a plugin");
+      logWrite(
+          item, stored, client.requests().create(item.address(), item.namespace(), marked(value)));
       return;
     }
     ObjectValue reconciled = source.reconcile(value, stored.get());
     ObjectValue merged = mayOwn(item, stored.get()) ? marked(reconciled) : reconciled;
     if (!merged.equals(stored.get()) && mayChange(stored.get())) {
-      client.requests().update(item.address(), "", merged);
-      log(item, "updated an object of a plugin");
+      logWrite(item, stored, client.requests().update(item.address(), "", merged));
     }
   }
 
@@ -226,16 +226,16 @@ final class PluginInstallation {
     if (PluginRecord.ownerOf(stored).isPresent()) {
       return isOwn(stored);
     }
-    boolean isCrdOrRole =
-        item.group().equals("apiextensions.k8s.io")
-            || item.group().equals("rbac.authorization.k8s.io")
-            || item.resource().equals("serviceaccounts");
-    return isCrdOrRole
-        && !item.name().equals("default")
+    List<ObjectValue> managers = stored.objects("metadata", "managedFields");
+    // A ServiceAccount without fields has no manager.
+    boolean mayBeAPlugins =
+        item.resource().equals("serviceaccounts")
+            ? item.namespace().equals("kube-system") && !item.name().equals("default")
+            : ADOPTED_GROUPS.contains(item.group()) && !managers.isEmpty();
+    return mayBeAPlugins
         && !item.name().startsWith("system:")
         && stored.text("metadata", "labels", "kubernetes.io/bootstrapping").isEmpty()
-        && stored.objects("metadata", "managedFields").stream()
-            .allMatch(entry -> entry.hasTextAt(RawRequest.SERVER_USER_AGENT, "manager"));
+        && managers.stream().allMatch(PluginInstallation::isServers);
   }
 
   private boolean hasVersion(ObjectValue stored) {
@@ -243,10 +243,21 @@ final class PluginInstallation {
   }
 
   /// Such an object is not applied again, so a restart needs no webhook and keeps an
-  /// administrator's edits.
-  private boolean isCurrent(ObjectValue stored) {
-    return hasVersion(stored)
+  /// administrator's edits. After a rollback, release 0.6.0 may have written an older CRD under the
+  /// same annotations.
+  private boolean isCurrent(Item item, ObjectValue stored) {
+    boolean mayBeOlder =
+        item.group().equals("apiextensions.k8s.io")
+            && stored.objects("metadata", "managedFields").stream()
+                .anyMatch(entry -> isServers(entry) && entry.at("fieldsV1", "f:spec").isPresent());
+    return !isReinstallation
+        && !mayBeOlder
+        && hasVersion(stored)
         && stored.hasTextAt(rollout.own().checksum(), "metadata", "annotations", CHECKSUM);
+  }
+
+  private static boolean isServers(ObjectValue managedFields) {
+    return managedFields.hasTextAt(RawRequest.SERVER_USER_AGENT, "manager");
   }
 
   private boolean mayChange(ObjectValue stored) {
@@ -260,6 +271,15 @@ final class PluginInstallation {
         .withAt(Value.of(rollout.plugin()), "metadata", "labels", PluginRecord.LABEL)
         .withAt(Value.of(rollout.own().version()), "metadata", "annotations", VERSION)
         .withAt(Value.of(rollout.own().checksum()), "metadata", "annotations", CHECKSUM);
+  }
+
+  private void logWrite(Item item, Optional<ObjectValue> before, ObjectValue after) {
+    if (before.isEmpty()) {
+      log(item, "created an object of a plugin");
+    } else if (!Metadata.text(before.get(), "resourceVersion")
+        .equals(Metadata.text(after, "resourceVersion"))) {
+      log(item, "updated an object of a plugin");
+    }
   }
 
   private void log(Item item, String message) {

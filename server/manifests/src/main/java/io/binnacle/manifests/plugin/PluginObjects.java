@@ -20,6 +20,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -42,6 +43,10 @@ import org.slf4j.LoggerFactory;
 public final class PluginObjects {
   private static final Logger LOG = LoggerFactory.getLogger(PluginObjects.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  /// For a cause that only an administrator can remove.
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
+
   private static final int ATTEMPTS_AFTER_CONFLICTS = 5;
   private static final GroupVersionResource CRDS =
       new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
@@ -143,9 +148,7 @@ public final class PluginObjects {
 
   /// Forgets a controller that no longer runs here. Its objects stay.
   public void removeController(LoadedPlugin plugin, String controller) {
-    if (!plugin.isBuiltIn()) {
-      stateOf(plugin).byController.remove(controller);
-    }
+    stateOf(plugin).byController.remove(controller);
   }
 
   private State stateOf(LoadedPlugin plugin) {
@@ -237,6 +240,9 @@ public final class PluginObjects {
         .toList();
   }
 
+  /// What decides whether a plugin's objects must wait.
+  private record Inputs(String recordVersion, List<ServerVersions.Server> servers) {}
+
   /// A plugin, and how far its objects are.
   private final class State {
     private final LoadedPlugin loaded;
@@ -244,7 +250,8 @@ public final class PluginObjects {
     private final Map<String, List<WantedObject>> byController = new ConcurrentSkipListMap<>();
     private final Lock installing = new ReentrantLock();
     private volatile Optional<Hold> hold = Optional.empty();
-    private volatile String seenRecord = "";
+    private volatile Inputs seen = new Inputs("", List.of());
+    private volatile Deadline nextRetry = Deadline.after(Duration.ZERO);
 
     State(LoadedPlugin loaded) throws SpiException {
       this.loaded = loaded;
@@ -253,10 +260,16 @@ public final class PluginObjects {
 
     boolean isDue() {
       try {
-        return hold.isPresent() || !recordVersion().equals(seenRecord);
+        return hold.isPresent()
+            ? nextRetry.passed() || !inputs().equals(seen)
+            : !recordVersion().equals(seen.recordVersion());
       } catch (SpiException unavailable) {
         return false;
       }
+    }
+
+    private Inputs inputs() throws SpiException {
+      return new Inputs(recordVersion(), servers());
     }
 
     private String recordVersion() throws SpiException {
@@ -271,9 +284,13 @@ public final class PluginObjects {
     Optional<SpiException> install() throws InterruptedException {
       installing.lockInterruptibly();
       try {
+        nextRetry = Deadline.after(RECHECK_INTERVAL);
         report(attempt());
         return Optional.empty();
       } catch (SpiException e) {
+        if (e.kind() != ErrorKind.CALLER) {
+          nextRetry = Deadline.after(Duration.ZERO);
+        }
         report(
             Optional.of(
                 new Hold(String.valueOf(e.getMessage()), "fix the cause; the server retries")));
@@ -299,10 +316,12 @@ public final class PluginObjects {
                   objects.putIfAbsent(
                       ObjectId.of(object.manifest(), /* isNamespaced= */ true), object));
       for (int attempt = 1; ; attempt++) {
-        seenRecord = recordVersion();
+        seen = inputs();
         Rollout rollout =
             new Rollout(
-                loaded.name(), new PluginBuild(loaded.version(), loaded.checksum()), servers());
+                loaded.name(),
+                new PluginBuild(loaded.version(), loaded.checksum()),
+                seen.servers());
         try {
           return new PluginInstallation(rollout, cluster).run(List.copyOf(objects.values()));
         } catch (SpiException e) {

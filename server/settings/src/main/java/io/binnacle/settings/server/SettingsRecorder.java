@@ -164,7 +164,7 @@ public final class SettingsRecorder {
   private static Map<String, String> versions(PluginRegistry plugins) {
     Map<String, String> versions = new HashMap<>();
     for (LoadedPlugin plugin : plugins.plugins()) {
-      if (!plugin.source().equals(LoadedPlugin.BUILT_IN)) {
+      if (!plugin.isBuiltIn()) {
         versions.put(plugin.name(), plugin.version());
       }
     }

@@ -21,6 +21,7 @@ import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,7 @@ public final class UninstallPluginCommand {
   }
 
   private void printPlan(List<Item> items) throws SpiException {
+    List<String> kept = new ArrayList<>();
     call.print("Objects of the plugin " + plugin + " to delete:");
     for (Item item : items) {
       Optional<ObjectValue> object = find(item);
@@ -123,7 +125,13 @@ public final class UninstallPluginCommand {
                   case NAMESPACES -> ", with everything in it";
                   case OTHERS, PERMISSIONS -> "";
                 });
+      } else if (client.get(path(item)).succeeded()) {
+        kept.add(item.id());
       }
+    }
+    if (!kept.isEmpty()) {
+      call.print("Kept, because they lack the label " + PluginRecord.LABEL + "=" + plugin + ":");
+      kept.forEach(id -> call.print("  " + id));
     }
   }
 
