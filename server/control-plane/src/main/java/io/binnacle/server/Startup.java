@@ -199,7 +199,9 @@ final class Startup {
               new StoredObjectChecks(
                   api.catalog(), () -> openStore.current().map(OpenStore::objects)),
               new PluginApiChecks(
-                  () -> openStore.current().map(OpenStore::pluginApis), pluginObjects::current),
+                  () -> openStore.current().map(OpenStore::pluginApis),
+                  pluginObjects::current,
+                  controllers::current),
               usage,
               other -> StartCheck.forRestart(other, plugins));
       administration.open(services);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -106,6 +107,14 @@ public final class ControllerManager {
   private boolean isIdle(EnabledController controller) throws InterruptedException {
     ControllerRunner runner = runnersByName.get(controller.name());
     return runner != null && runner.isIdle();
+  }
+
+  /// Returns the controllers that should run here and cannot start, each with the reason.
+  public Map<String, String> startFailures() {
+    Map<String, String> failures = new TreeMap<>();
+    runnersByName.forEach(
+        (name, runner) -> runner.startFailure().ifPresent(cause -> failures.put(name, cause)));
+    return failures;
   }
 
   /// Runs the controllers of each Lease whenever this server holds it, until interrupted.

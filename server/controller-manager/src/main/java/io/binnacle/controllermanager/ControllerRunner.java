@@ -33,7 +33,9 @@ final class ControllerRunner {
   /// Null until the controller has started.
   private volatile @Nullable ControllerWorkers workers;
 
-  private volatile boolean hasFailedToStart;
+  /// Why the last attempt to start failed.
+  private volatile Optional<String> startFailure = Optional.empty();
+
   private volatile boolean isSkipped;
 
   private @Nullable ControllerInstance started;
@@ -64,12 +66,13 @@ final class ControllerRunner {
         startInstance();
         return;
       } catch (SpiException | RuntimeException | LinkageError e) {
-        hasFailedToStart = true;
+        String cause = e instanceof SpiException ? String.valueOf(e.getMessage()) : e.toString();
+        startFailure = Optional.of(cause);
         boolean isRepeated = e.toString().equals(lastFailure);
         lastFailure = e.toString();
         LOG.atLevel(isRepeated ? Level.DEBUG : startFailureLevel(e))
             .addKeyValue("controller", enabled.name())
-            .addKeyValue("cause", e instanceof SpiException ? e.getMessage() : e.toString())
+            .addKeyValue("cause", cause)
             .log("cannot start a controller; retrying");
       } finally {
         subscriptions.subscribed(enabled.name());
@@ -93,7 +96,12 @@ final class ControllerRunner {
   /// does not run.
   boolean isIdle() throws InterruptedException {
     ControllerWorkers current = workers;
-    return current == null ? hasFailedToStart || isSkipped : current.isIdle();
+    return current == null ? startFailure.isPresent() || isSkipped : current.isIdle();
+  }
+
+  /// Returns why the controller is not running, while it tries to start again.
+  Optional<String> startFailure() {
+    return workers == null && !isSkipped ? startFailure : Optional.empty();
   }
 
   private void startInstance() throws SpiException, InterruptedException {
