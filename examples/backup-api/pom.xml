@@ -68,7 +68,7 @@
             <manifestEntries>
               <Binnacle-Plugin>backup-api</Binnacle-Plugin>
               <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
-              <Binnacle-Spi>1.6</Binnacle-Spi>
+              <Binnacle-Spi>2.0</Binnacle-Spi>
             </manifestEntries>
           </archive>
         </configuration>

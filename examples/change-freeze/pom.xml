@@ -69,7 +69,7 @@
               <Binnacle-Plugin>${project.artifactId}</Binnacle-Plugin>
               <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
               <!-- The lowest version of the SPI that has all that the plugin uses. -->
-              <Binnacle-Spi>1.1</Binnacle-Spi>
+              <Binnacle-Spi>2.0</Binnacle-Spi>
             </manifestEntries>
           </archive>
         </configuration>

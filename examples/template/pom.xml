@@ -12,8 +12,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <binnacle.version>0.7.0-SNAPSHOT</binnacle.version>
-    <!-- The plugin and its libraries: one folder for the server's plugin folder. -->
-    <plugin.folder>${project.build.directory}/plugins/${project.artifactId}</plugin.folder>
   </properties>
 
   <dependencies>
@@ -39,8 +37,6 @@
   </dependencies>
 
   <build>
-    <!-- Without the version: the server refuses a folder that also has the jar of an earlier one. -->
-    <finalName>${project.artifactId}</finalName>
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
@@ -68,29 +64,45 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
         <configuration>
-          <outputDirectory>${plugin.folder}</outputDirectory>
           <archive>
             <manifestEntries>
               <Binnacle-Plugin>${project.artifactId}</Binnacle-Plugin>
               <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
               <!-- The lowest version of the SPI that has all that the plugin uses. -->
-              <Binnacle-Spi>1.0</Binnacle-Spi>
+              <Binnacle-Spi>2.0</Binnacle-Spi>
+              <!-- Some libraries have classes for newer Java versions. -->
+              <Multi-Release>true</Multi-Release>
             </manifestEntries>
           </archive>
         </configuration>
       </plugin>
+      <!-- Packs the plugin and its libraries into the one jar that you install. -->
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
         <executions>
           <execution>
-            <phase>package</phase>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>shade</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${plugin.folder}</outputDirectory>
+              <!-- Without the version, so that an upgrade replaces the earlier jar. -->
+              <outputFile>${project.build.directory}/plugins/${project.artifactId}.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              </transformers>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/*.SF</exclude>
+                    <exclude>META-INF/*.DSA</exclude>
+                    <exclude>META-INF/*.RSA</exclude>
+                    <exclude>**/module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>

@@ -62,7 +62,7 @@
             <manifestEntries>
               <Binnacle-Plugin>tenant-isolation</Binnacle-Plugin>
               <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
-              <Binnacle-Spi>1.3</Binnacle-Spi>
+              <Binnacle-Spi>2.0</Binnacle-Spi>
             </manifestEntries>
           </archive>
         </configuration>

@@ -93,7 +93,7 @@ class PluginFolderIT {
         """
         plugins-dir: plugins
         enable-admission-plugins: [required-label]
-        admission:
+        plugins:
           required-label: {label: team, usual: unassigned}
         """);
     try (JarProcess server =
@@ -111,7 +111,7 @@ class PluginFolderIT {
         """
         plugins-dir: plugins
         enable-admission-plugins: [required-label]
-        admission:
+        plugins:
           required-label: {label: team}
         """);
     try (JarProcess server =
@@ -205,7 +205,7 @@ class PluginFolderIT {
         """
         plugins-dir: plugins
         enable-admission-plugins: [required-label]
-        admission: {required-label: {label: team}}
+        plugins: {required-label: {label: team}}
         """);
     ProcessResult lacking =
         JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
@@ -220,11 +220,11 @@ class PluginFolderIT {
         """
         plugins-dir: plugins
         enable-admission-plugins: [required-label]
-        admission: {required-label: {lable: team}}
+        plugins: {required-label: {lable: team}}
         """);
     ProcessResult ended = JarProcess.run(folder, "--config", "binnacle.yaml", "--secure-port", "0");
     assertThat(ended.errorLine())
-        .contains("admission.required-label.lable: unknown key; did you mean \"label\"?");
+        .contains("plugins.required-label.lable: unknown key; did you mean \"label\"?");
     assertThat(ended.status()).isEqualTo(2);
   }
 }

@@ -17,8 +17,8 @@ class ReplicaLimitTest {
           MyPlugin.class,
           """
           enable-admission-plugins: [replica-limit]
-          admission:
-            replica-limit: {max-replicas: 3}
+          plugins:
+            my-plugin: {max-replicas: 3}
           """);
 
   private ApiResponse create(int replicas) {

@@ -82,7 +82,7 @@ class KitProjectsIT {
     try (Walkthrough user = userIn("example")) {
       user.run(
           "binnacle kit example backup-api && mvn -f backup-api test",
-          "…Tests run: 4, Failures: 0…\n…BUILD SUCCESS");
+          "…Tests run: 5, Failures: 0…\n…BUILD SUCCESS");
     }
   }
 

@@ -73,7 +73,7 @@ class PluginPagesIT {
     try (Walkthrough reader = inCopyOf("template")) {
       reader.follow(pageOf("template"));
       assertTested("template", "ReplicaLimitTest");
-      reader.run("ls target/plugins/my-plugin", "my-plugin.jar");
+      reader.run("ls target/plugins", "my-plugin.jar");
     }
   }
 

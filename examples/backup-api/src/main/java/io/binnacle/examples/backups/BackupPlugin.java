@@ -1,10 +1,8 @@
 package io.binnacle.examples.backups;
 
+import io.binnacle.spi.NoConfig;
 import io.binnacle.spi.Plugin;
-import io.binnacle.spi.PluginContext;
-import io.binnacle.spi.SpiException;
 import io.binnacle.spi.api.ApiFactory;
-import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.model.GroupVersionResource;
 import java.util.List;
@@ -15,8 +13,14 @@ public final class BackupPlugin implements Plugin {
       new GroupVersionResource("example.com", "v1", "backups");
   static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
 
-  /// The controller has no settings.
-  public record Config() {}
+  /// The type of a Backup's condition.
+  static final String COMPLETE = "Complete";
+
+  /// The CRD and the roles, which the server installs and upgrades.
+  @Override
+  public List<String> manifests() {
+    return List.of("manifests.yaml");
+  }
 
   @Override
   public List<ApiFactory<?>> apis() {
@@ -26,29 +30,16 @@ public final class BackupPlugin implements Plugin {
             context ->
                 List.of(
                     new BackupConversion(),
-                    new RestoreAction(context.client(), context.authorizer()),
+                    new RestoreAction(),
                     new BackupReports(context.objects()))));
   }
 
   @Override
   public List<ControllerFactory<?>> controllers() {
-    return List.of(new Factory());
-  }
-
-  private static final class Factory implements ControllerFactory<Config> {
-    @Override
-    public String name() {
-      return "backup-controller";
-    }
-
-    @Override
-    public Class<Config> configType() {
-      return Config.class;
-    }
-
-    @Override
-    public Controller create(Config config, PluginContext context) throws SpiException {
-      return new BackupController(context);
-    }
+    return List.of(
+        ControllerFactory.of(
+            "backup-controller",
+            NoConfig.class,
+            (_, context) -> new BackupController(context.clock())));
   }
 }

@@ -1,11 +1,13 @@
 package io.binnacle.examples.backups;
 
 import static io.binnacle.examples.backups.BackupPlugin.BACKUPS;
+import static io.binnacle.examples.backups.BackupPlugin.COMPLETE;
 
 import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.api.ApiRequest;
 import io.binnacle.spi.api.ComputedResource;
+import io.binnacle.spi.controller.Conditions;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -47,7 +49,7 @@ final class BackupReports implements ComputedResource.Lister {
           new ObjectKey(
               backup.text("metadata", "namespace").orElseThrow(),
               backup.text("spec", "source", "name").orElseThrow());
-      counts.merge(source, backup.flag("status", "complete") ? 1 : 0, Integer::sum);
+      counts.merge(source, Conditions.isTrue(backup, COMPLETE) ? 1 : 0, Integer::sum);
     }
     return counts.entrySet().stream().map(each -> report(each.getKey(), each.getValue())).toList();
   }

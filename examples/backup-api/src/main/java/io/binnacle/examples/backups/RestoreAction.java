@@ -1,16 +1,14 @@
 package io.binnacle.examples.backups;
 
 import static io.binnacle.examples.backups.BackupPlugin.BACKUPS;
+import static io.binnacle.examples.backups.BackupPlugin.COMPLETE;
 import static io.binnacle.examples.backups.BackupPlugin.CONFIG_MAPS;
 
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.api.ApiRequest;
 import io.binnacle.spi.api.StatusException;
 import io.binnacle.spi.api.Subresource;
-import io.binnacle.spi.authorization.AccessRequest;
-import io.binnacle.spi.authorization.Authorizer;
-import io.binnacle.spi.authorization.Decision;
-import io.binnacle.spi.controller.ControllerClient;
+import io.binnacle.spi.controller.Conditions;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.value.ObjectValue;
@@ -18,14 +16,6 @@ import io.binnacle.spi.value.Value;
 
 /// `backups/restore`, which creates a ConfigMap with the data of a Backup. Thread-safe.
 final class RestoreAction implements Subresource.Action {
-  private final ControllerClient client;
-  private final Authorizer authorizer;
-
-  RestoreAction(ControllerClient client, Authorizer authorizer) {
-    this.client = client;
-    this.authorizer = authorizer;
-  }
-
   @Override
   public GroupVersionResource parent() {
     return BACKUPS;
@@ -53,24 +43,22 @@ final class RestoreAction implements Subresource.Action {
   }
 
   @Override
+  public boolean supportsDryRun() {
+    return true;
+  }
+
+  @Override
   public ObjectValue create(ApiRequest request, ObjectValue backup, ObjectValue restore)
       throws SpiException {
-    // The client has the server's permissions, so the user's must be checked here.
-    AccessRequest creation =
-        new AccessRequest.ResourceAccess(
-            request.user(), "create", "", "v1", "configmaps", "", request.namespace(), "");
-    if (!(authorizer.authorize(creation) instanceof Decision.Allow)) {
-      throw new StatusException(
-          Status.failure(403, "Forbidden", request.user().name() + " cannot create ConfigMaps"));
-    }
-    if (!backup.flag("status", "complete")) {
+    if (!Conditions.isTrue(backup, COMPLETE)) {
       throw new StatusException(Status.failure(409, "Conflict", "the backup is not complete"));
     }
     ObjectValue data = backup.object("status", "data").orElse(ObjectValue.empty());
     ObjectValue configMap =
         ObjectValue.of("data", data)
             .withAt(restore.get("target").orElseThrow(), "metadata", "name");
-    client.create(CONFIG_MAPS, request.namespace(), configMap);
+    // This client has the user's permissions, and stores nothing in a dry run.
+    request.client().create(CONFIG_MAPS, request.namespace(), configMap);
     return restore.with("restoredKeys", Value.of(data.size()));
   }
 }

@@ -1,11 +1,14 @@
 package io.binnacle.examples.backups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.binnacle.plugintest.ApiResponse;
 import io.binnacle.plugintest.PluginTestServer;
 import io.binnacle.plugintest.TestClient;
+import io.binnacle.spi.controller.Conditions;
 import io.binnacle.spi.value.ObjectValue;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,9 +18,7 @@ class BackupPluginTest {
   private static final String API = "/apis/example.com/v1/namespaces/default";
   private static final String COPY = "/api/v1/namespaces/default/configmaps/copy";
 
-  @AutoClose
-  private final PluginTestServer server =
-      PluginTestServer.start(BackupPlugin.class, "enabled-controllers: [backup-controller]");
+  @AutoClose private final PluginTestServer server = PluginTestServer.start(BackupPlugin.class, "");
 
   @BeforeEach
   void createBackupInTheOldVersion() {
@@ -49,6 +50,20 @@ class BackupPluginTest {
   }
 
   @Test
+  void aBackupWaitsForItsSource() {
+    server.apply(
+        "{apiVersion: example.com/v1, kind: Backup, metadata: {name: early}, spec: {source: {name: late}}}");
+    ObjectValue waiting = server.admin().get(API + "/backups/early").object();
+    assertEquals(
+        Optional.of("SourceNotFound"),
+        Conditions.find(waiting, "Complete").orElseThrow().text("reason"));
+
+    server.apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: late}}");
+    server.controlPlane().advance(Duration.ofSeconds(30));
+    assertTrue(Conditions.isTrue(server.admin().get(API + "/backups/early").object(), "Complete"));
+  }
+
+  @Test
   void theReportCountsCompleteBackups() {
     ObjectValue report = server.admin().get(API + "/backupreports/motd").object();
 
@@ -63,6 +78,7 @@ class BackupPluginTest {
     assertEquals(Optional.of(1L), restore(server.admin(), "").object().integer("restoredKeys"));
     assertEquals(Optional.of("hello"), server.admin().get(COPY).object().text("data", "text"));
     assertEquals(409, restore(server.admin(), "").status());
+    assertEquals(409, restore(server.admin(), "?dryRun=All").status());
   }
 
   @Test
@@ -76,6 +92,7 @@ class BackupPluginTest {
         subjects: [{kind: User, name: ann}]
         """);
 
-    assertEquals("ann cannot create ConfigMaps", restore(server.as("ann"), "").message());
+    String message = restore(server.as("ann"), "").message();
+    assertTrue(message.contains("User \"ann\" cannot create resource \"configmaps\""), message);
   }
 }

@@ -6,7 +6,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 
-/// The section `admission.change-freeze` of the configuration file.
+/// The section `plugins.change-freeze` of the configuration file.
 ///
 /// @param url the calendar, which gets the question as a query
 /// @param timeout how long a request waits for the calendar's whole answer

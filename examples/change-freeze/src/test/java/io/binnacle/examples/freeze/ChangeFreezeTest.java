@@ -81,7 +81,7 @@ class ChangeFreezeTest {
   private String configuration(String failurePolicy, String timeout) {
     return """
     enable-admission-plugins: [change-freeze]
-    admission:
+    plugins:
       change-freeze:
         url: %s
         failure-policy: %s

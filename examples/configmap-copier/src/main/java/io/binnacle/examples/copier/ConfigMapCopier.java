@@ -1,41 +1,39 @@
 package io.binnacle.examples.copier;
 
-import io.binnacle.spi.BootstrapObjects;
+import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.Controller;
 import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.EventType;
+import io.binnacle.spi.controller.Finalizers;
 import io.binnacle.spi.controller.Informer;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Keeps a copy of each labelled ConfigMap of one namespace in all others. The keys that it
 /// reconciles are those of the copies. Thread-safe.
-final class ConfigMapCopier implements Controller, BootstrapObjects {
+final class ConfigMapCopier implements Controller {
   private static final GroupVersionResource CONFIG_MAPS = GroupVersionResource.core("configmaps");
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
   private static final String LABEL = "copy";
   private static final String COPIED_FROM = "examples.binnacle.io/copied-from";
-  private static final String ACCOUNT = "configmap-copier";
+
   private static final List<String> CONTENT = List.of("data", "binaryData");
 
   private final String source;
   private final Informer configMaps;
   private final Informer namespaces;
 
-  ConfigMapCopier(String source, Function<GroupVersionResource, Informer> informers) {
+  ConfigMapCopier(String source, PluginContext context) {
     this.source = source;
-    this.configMaps = informers.apply(CONFIG_MAPS);
-    this.namespaces = informers.apply(NAMESPACES);
+    this.configMaps = context.informer(CONFIG_MAPS);
+    this.namespaces = context.informer(NAMESPACES);
   }
 
   @Override
@@ -97,7 +95,7 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
   private boolean isActive(String namespace) {
     return namespaces
         .get(new ObjectKey("", namespace))
-        .filter(found -> found.text("metadata", "deletionTimestamp").isEmpty())
+        .filter(found -> !Finalizers.isBeingDeleted(found))
         .isPresent();
   }
 
@@ -114,50 +112,5 @@ final class ConfigMapCopier implements Controller, BootstrapObjects {
       result = content.isPresent() ? result.with(field, content.get()) : result.without(field);
     }
     return result;
-  }
-
-  /// The rights of the controller's service account. Those of the server's own controllers come
-  /// with RBAC's default roles; a plugin brings its own.
-  @Override
-  public List<ObjectValue> bootstrapObjects() {
-    ObjectValue rule =
-        ObjectValue.builder()
-            .put("apiGroups", ListValue.of(Value.of("")))
-            .put("resources", ListValue.of(Value.of("configmaps"), Value.of("events")))
-            .put("verbs", texts("create", "update", "patch", "delete"))
-            .build();
-    ObjectValue account =
-        ObjectValue.builder()
-            .put("kind", "ServiceAccount")
-            .put("namespace", "kube-system")
-            .put("name", ACCOUNT)
-            .build();
-    ObjectValue role =
-        ObjectValue.builder()
-            .put("apiGroup", "rbac.authorization.k8s.io")
-            .put("kind", "ClusterRole")
-            .put("name", ACCOUNT)
-            .build();
-    return List.of(
-        object("ClusterRole").put("rules", ListValue.of(rule)).build(),
-        object("ClusterRoleBinding")
-            .put("roleRef", role)
-            .put("subjects", ListValue.of(account))
-            .build());
-  }
-
-  private static ObjectValue.Builder object(String kind) {
-    return ObjectValue.builder()
-        .put("apiVersion", "rbac.authorization.k8s.io/v1")
-        .put("kind", kind)
-        .put("metadata", ObjectValue.of("name", Value.of(ACCOUNT)));
-  }
-
-  private static ListValue texts(String... texts) {
-    List<Value> values = new ArrayList<>();
-    for (String text : texts) {
-      values.add(Value.of(text));
-    }
-    return new ListValue(values);
   }
 }

@@ -15,9 +15,7 @@ class ConfigMapCopierTest {
   private static final String COPY = "/api/v1/namespaces/shop/configmaps/motd";
 
   @AutoClose
-  private final PluginTestServer server =
-      PluginTestServer.start(
-          ConfigMapCopierPlugin.class, "enabled-controllers: [configmap-copier]");
+  private final PluginTestServer server = PluginTestServer.start(ConfigMapCopierPlugin.class, "");
 
   private final TestClient admin = server.admin();
 

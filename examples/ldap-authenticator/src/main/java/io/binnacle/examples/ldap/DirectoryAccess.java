@@ -1,6 +1,6 @@
 package io.binnacle.examples.ldap;
 
-import io.binnacle.spi.PluginContext;
+import io.binnacle.spi.ExtensionContext;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 /// @param bindPassword that of the account that searches
 record DirectoryAccess(SSLSocketFactory tls, String bindPassword) {
 
-  static DirectoryAccess read(LdapConfig config, PluginContext context) throws SpiException {
+  static DirectoryAccess read(LdapConfig config, ExtensionContext context) throws SpiException {
     return new DirectoryAccess(
         trusting(config.caFile()), password(config.bindPasswordFile(), context));
   }
@@ -49,7 +49,7 @@ record DirectoryAccess(SSLSocketFactory tls, String bindPassword) {
     }
   }
 
-  private static String password(Path file, PluginContext context) throws SpiException {
+  private static String password(Path file, ExtensionContext context) throws SpiException {
     String password = context.readText(file).lines().findFirst().orElse("");
     if (password.isEmpty()) {
       throw SpiException.misconfigured("bind-password-file " + file + " has no password");

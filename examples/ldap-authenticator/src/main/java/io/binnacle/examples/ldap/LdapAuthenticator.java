@@ -1,8 +1,8 @@
 package io.binnacle.examples.ldap;
 
 import io.binnacle.spi.Checkable;
+import io.binnacle.spi.ExtensionContext;
 import io.binnacle.spi.Lifecycle;
-import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.authentication.AuthenticationResult;
 import io.binnacle.spi.authentication.AuthenticationResult.Authenticated;
@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 final class LdapAuthenticator implements Authenticator, Lifecycle, Checkable {
   private final LdapConfig config;
-  private final PluginContext context;
+  private final ExtensionContext context;
   private final LoginCache cache;
   private volatile @Nullable Supplier<Directory> directory;
 
-  LdapAuthenticator(LdapConfig config, PluginContext context) {
+  LdapAuthenticator(LdapConfig config, ExtensionContext context) {
     this.config = config;
     this.context = context;
     this.cache = new LoginCache(config.cacheTtl(), context.ticker(), context.random());

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The section `authentication.ldap` of the configuration file.
+/// The section `plugins.ldap-authenticator` of the configuration file.
 ///
 /// @param url `ldaps://HOST:PORT`, or `ldap://HOST:PORT` for StartTLS
 /// @param caFile the authorities of the directory's certificate, as PEM; Java's if it is not set

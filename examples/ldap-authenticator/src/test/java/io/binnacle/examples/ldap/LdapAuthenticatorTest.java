@@ -85,7 +85,7 @@ class LdapAuthenticatorTest {
             prefix,
             timeout,
             CACHE_TTL);
-    return new LdapAuthenticator(config, new FakePluginContext(() -> now));
+    return new LdapAuthenticator(config, FakeContext.with(() -> now));
   }
 
   private LdapAuthenticator start() throws SpiException {

@@ -17,7 +17,7 @@ class RequiredLabelTest {
   private static PluginTestServer start(String settings) {
     return PluginTestServer.start(
         RequiredLabelPlugin.class,
-        "enable-admission-plugins: [required-label]\nadmission: {required-label: %s}"
+        "enable-admission-plugins: [required-label]\nplugins: {required-label: %s}"
             .formatted(settings));
   }
 
