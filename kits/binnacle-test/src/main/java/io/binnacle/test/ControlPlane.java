@@ -55,6 +55,17 @@ public final class ControlPlane implements AutoCloseable {
     return new ControlPlane(server.fork());
   }
 
+  /// Starts a control plane with the same objects and keys, as if this one had restarted with other
+  /// flags, such as another `--plugins-dir`. This one keeps running. The new one's clock and
+  /// history continue from this one's.
+  ///
+  /// @param flags replace all flags of this control plane; they must select the same Kubernetes
+  ///   version
+  /// @throws ControlPlaneException if it cannot start
+  public ControlPlane forkWithFlags(String... flags) {
+    return new ControlPlane(server.forkWithFlags(List.of(flags)));
+  }
+
   /// Like [#fork], for a test that does not know that its control plane is a fork.
   ControlPlane forkWithHistory() {
     return new ControlPlane(server.forkWithHistory());

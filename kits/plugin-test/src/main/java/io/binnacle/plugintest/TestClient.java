@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Sends requests to a [PluginTestServer] as one user.
 ///
@@ -24,11 +25,11 @@ import java.util.Map;
 public final class TestClient {
   private static final String JSON = "application/json";
 
-  private final ControlPlane controlPlane;
+  private final Supplier<ControlPlane> current;
   private final Map<String, List<String>> identity;
 
-  TestClient(ControlPlane controlPlane, Map<String, List<String>> identity) {
-    this.controlPlane = controlPlane;
+  TestClient(Supplier<ControlPlane> current, Map<String, List<String>> identity) {
+    this.current = current;
     this.identity = identity;
   }
 
@@ -61,6 +62,7 @@ public final class TestClient {
   }
 
   private ApiResponse send(String method, String path, String contentType, byte[] body) {
+    ControlPlane controlPlane = current.get();
     controlPlane.awaitQuiescence();
     Map<String, List<String>> headers = new HashMap<>(identity);
     headers.put("Content-Type", List.of(contentType));

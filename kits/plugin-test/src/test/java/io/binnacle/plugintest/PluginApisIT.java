@@ -191,9 +191,9 @@ class PluginApisIT {
         .isEqualTo(400);
     assertThat(admin.delete(COSTS + "/web").status()).isEqualTo(405);
 
-    ObjectValue dry = admin.create(COSTS + "?dryRun=All", COST.formatted(1)).object();
-    assertThat(dry.text("currency")).contains("EUR");
-    assertThat(dry.has("user")).isFalse();
+    assertThat(admin.create(COSTS, COST.formatted(1)).object().text("currency")).contains("EUR");
+    assertThat(admin.create(COSTS + "?dryRun=All", COST.formatted(1)).message())
+        .contains("does not support dry run");
   }
 
   @Test
@@ -203,8 +203,7 @@ class PluginApisIT {
     assertThat(read.text("metadata", "name")).contains("front");
     assertThat(admin.create(WHEEL + "/spin", SPIN.formatted(3)).object().integer("distance"))
         .contains(30L);
-    assertThat(admin.create(WHEEL + "/spin?dryRun=All", SPIN.formatted(3)).object().has("distance"))
-        .isFalse();
+    assertThat(admin.create(WHEEL + "/spin?dryRun=All", SPIN.formatted(3)).status()).isEqualTo(400);
 
     assertThat(admin.create(WHEEL + "/spin", SPIN.formatted(10)).status()).isEqualTo(422);
     assertThat(

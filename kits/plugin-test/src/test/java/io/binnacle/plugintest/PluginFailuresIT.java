@@ -4,6 +4,7 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.embedded.ControlPlaneException;
 import io.binnacle.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PluginFailuresIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
   private static final String WIDGETS = "/apis/example.com/v1/namespaces/default/widgets";
-  private static final String CONTROLLER = "enabled-controllers: [sample]\n";
+
   private static final PrintStream STANDARD_ERROR = System.err;
   private static final ByteArrayOutputStream LOG = new ByteArrayOutputStream();
 
@@ -79,7 +80,7 @@ class PluginFailuresIT {
 
   @Test
   void aControllerAndItsTriggerAreLoggedOnceEach() throws Exception {
-    PluginTestServer server = start(CONTROLLER);
+    PluginTestServer server = start("");
     for (String name : new String[] {"trigger-bug-1", "trigger-bug-2", "bug"}) {
       server
           .admin()
@@ -108,16 +109,23 @@ class PluginFailuresIT {
   }
 
   @Test
-  void anInvalidBootstrapObjectIsAnError() throws Exception {
-    try (var _ = start(CONTROLLER + "controllers: {sample: {scope: Namespace}}")) {
-      eventually(() -> log().contains("widgets.example.com is invalid"));
-      assertThat(log()).contains("ERROR", "spec.scope").doesNotContain("another server");
+  void anInvalidBootstrapObjectFailsTheStart() {
+    assertThatThrownBy(() -> start("controllers: {sample: {scope: Namespace}}"))
+        .isInstanceOf(ControlPlaneException.class)
+        .hasMessageContainingAll("widgets.example.com", "is invalid", "spec.scope");
+    assertThat(log()).contains("ERROR").doesNotContain("another server");
+  }
+
+  @Test
+  void anExcludedControllerDoesNotRun() {
+    try (var server = start("enabled-controllers: [-sample]")) {
+      assertThat(server.admin().get(WIDGETS).status()).isEqualTo(404);
     }
   }
 
   @Test
   void aMisspelledResourceIsReportedWithASuggestion() throws Exception {
-    try (var _ = start(CONTROLLER + "controllers: {sample: {watches: widgts}}")) {
+    try (var _ = start("controllers: {sample: {watches: widgts}}")) {
       eventually(() -> log().contains("not served"));
       assertThat(log()).contains("example.com/v1/widgts", "didYouMean=\"example.com/v1/widgets\"");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.embedded.ControlPlaneException;
 import org.junit.jupiter.api.Test;
-import org.opentest4j.ValueWrapper;
 
 class PluginTestServerIT {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
@@ -13,7 +12,7 @@ class PluginTestServerIT {
 
   @Test
   void anAdmissionPluginSeesTheUserAndDecides() {
-    try (var server = PluginTestServer.start(SamplePlugin.class, ADMISSION, ValueWrapper.class)) {
+    try (var server = PluginTestServer.start(SamplePlugin.class, ADMISSION)) {
       ApiResponse allowed =
           server.as("ann", "system:masters").create(SECRETS, "metadata: {name: a}");
       assertThat(allowed.warnings()).containsExactly("hello \"ann\"");
@@ -35,7 +34,7 @@ class PluginTestServerIT {
 
   @Test
   void aReadSeesWhatAControllerDidForItsOwnKind() {
-    try (var server = PluginTestServer.start(SamplePlugin.class, "enabled-controllers: [sample]")) {
+    try (var server = PluginTestServer.start(SamplePlugin.class, "")) {
       server.apply("{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}");
       assertThat(server.admin().get("/api/v1/namespaces/default/configmaps/w").status())
           .isEqualTo(200);
@@ -50,11 +49,21 @@ class PluginTestServerIT {
   }
 
   @Test
-  void aPluginCannotUseTheLibrariesOfTheTest() {
-    PluginTestServer server = PluginTestServer.start(SamplePlugin.class, ADMISSION);
-    ApiResponse response = server.admin().create(SECRETS, "metadata: {name: library}");
-    assertThatThrownBy(server::close).hasMessageContaining("threw an unexpected exception");
-    assertThat(response.message()).contains("NoClassDefFoundError");
+  void aTokenAuthenticatesItsServiceAccount() {
+    try (var server = PluginTestServer.start(SamplePlugin.class, "")) {
+      String accounts = "/api/v1/namespaces/default/serviceaccounts";
+      server.admin().create(accounts, "metadata: {name: robot}").requireSuccess();
+      String token =
+          server
+              .admin()
+              .create(accounts + "/robot/token", "spec: {}")
+              .object()
+              .text("status", "token")
+              .orElseThrow();
+      assertThat(server.withToken(token).get(SECRETS).message())
+          .contains("User \"system:serviceaccount:default:robot\" cannot list");
+      assertThat(server.withToken("guess").get(SECRETS).status()).isEqualTo(401);
+    }
   }
 
   @Test

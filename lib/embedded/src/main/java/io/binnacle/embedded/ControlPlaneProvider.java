@@ -4,6 +4,10 @@ import java.util.List;
 
 /// Starts control planes within this JVM. Thread-safe.
 public interface ControlPlaneProvider {
+  /// An argument of [#start] besides the server's flags. It also runs the default controllers of
+  /// the plugins in `--plugins-dir`, unless `--controllers` excludes them.
+  String PLUGIN_CONTROLLERS = "--plugin-controllers";
+
   /// Starts a control plane and returns when it is ready. It has no port until
   /// [EmbeddedControlPlane#listen] is called, and leaves nothing on the disk.
   ///

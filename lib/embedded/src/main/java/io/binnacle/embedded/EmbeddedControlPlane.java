@@ -35,6 +35,13 @@ public interface EmbeddedControlPlane extends AutoCloseable {
   /// Like [#fork], but the fork's [#history] begins with that of this control plane.
   EmbeddedControlPlane forkWithHistory();
 
+  /// Starts a control plane with the same objects and keys, as if this one had restarted with other
+  /// flags. This one keeps running. The new one's clock and [#history] continue from this one's.
+  ///
+  /// @param flags replace all flags of this control plane; they must select the same Kubernetes
+  ///   version
+  EmbeddedControlPlane forkWithFlags(List<String> flags);
+
   /// The time by the control plane's clock. It follows the system's clock until [#advance].
   Instant now();
 

@@ -14,6 +14,7 @@ import io.binnacle.server.lifecycle.StallWatchdog;
 import io.binnacle.server.lifecycle.StartException;
 import io.binnacle.server.options.ServerEnvironment;
 import io.binnacle.server.options.ServerOptions;
+import io.binnacle.server.pki.IssuedKeys;
 import io.binnacle.server.runtime.HostProcess;
 import io.binnacle.server.runtime.ServerRuntime;
 import io.binnacle.server.storage.EtcdEndpointLifecycle;
@@ -24,8 +25,11 @@ import io.binnacle.spi.Ticker;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,6 +126,23 @@ public final class BinnacleServer implements AutoCloseable {
             forkStore(forkEnvironment.time()),
             HashTables.copyOf(localProcesses().redirects()));
     return start(parts.options(), plugins, forkEnvironment, copy);
+  }
+
+  /// Starts a server on a copy of this one's store, as a restart with other options and plugins
+  /// would. Returns when it is ready.
+  ///
+  /// @param options must have this server's data directory, with its keys
+  public BinnacleServer fork(
+      ServerOptions options, PluginRegistry otherPlugins, ServerEnvironment forkEnvironment)
+      throws SpiException, InterruptedException {
+    IssuedKeys keys = IssuedKeys.open(options, Clock.systemUTC());
+    ServerOrigin copy =
+        new ServerOrigin.FromTemplate(keys, forkStore(forkEnvironment.time()), Set.of());
+    return start(options, otherPlugins, forkEnvironment, copy);
+  }
+
+  public Path dataDirectory() {
+    return parts.options().dataDirectory();
   }
 
   public TrafficTap traffic() {

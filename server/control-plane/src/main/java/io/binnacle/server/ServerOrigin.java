@@ -108,9 +108,9 @@ sealed interface ServerOrigin {
     }
   }
 
-  /// A new cluster that a [ServerTemplate] starts.
+  /// A server that starts on a given store, such as that of a [ServerTemplate].
   ///
-  /// @param store a copy of the template's store
+  /// @param store not started yet
   /// @param storedKinds the kinds whose system objects that store already has
   record FromTemplate(IssuedKeys keys, StorageBackend store, Set<String> storedKinds)
       implements ServerOrigin {

@@ -15,6 +15,7 @@ import io.binnacle.files.kubeconfig.KubeconfigFiles;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kinds.localprocess.LocalPort;
 import io.binnacle.observability.analysis.traffic.TrafficAnalyzer;
+import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.ServerTemplate;
 import io.binnacle.server.options.ServerEnvironment;
@@ -166,6 +167,27 @@ final class EmbeddedServer implements EmbeddedControlPlane {
   @Override
   public EmbeddedControlPlane forkWithHistory() {
     return fork(/* withHistory= */ true, UnaryOperator.identity());
+  }
+
+  @Override
+  public EmbeddedControlPlane forkWithFlags(List<String> flags) {
+    return SeparateThread.call(
+        () -> {
+          SharedHeap.ofProcess().requireRoom(server.dataBytes());
+          EmbeddedSettings other =
+              EmbeddedSettings.of(flags, JarLocation.folder(), server.dataDirectory());
+          if (!other.options().release().equals(server.kubernetesRelease())) {
+            other.close();
+            throw new ControlPlaneException(
+                "a fork must keep the Kubernetes version " + server.kubernetesRelease());
+          }
+          try (ServerTime.Work _ = time.beginUse()) {
+            return start(
+                new SharedSettings(other),
+                instruments.fork(/* withHistory= */ true),
+                (own, environment) -> server.fork(own.options(), own.plugins(), environment));
+          }
+        });
   }
 
   EmbeddedServer fork(boolean withHistory, UnaryOperator<ServerEnvironment> customize) {

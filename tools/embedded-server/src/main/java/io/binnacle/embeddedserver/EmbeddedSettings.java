@@ -1,5 +1,6 @@
 package io.binnacle.embeddedserver;
 
+import io.binnacle.embedded.ControlPlaneProvider;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.process.CommandEnvironment;
@@ -60,9 +61,11 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins, Li
   /// @throws SpiException with the message that the command line would print
   public static EmbeddedSettings of(List<String> flags, Path jarFolder, Path data)
       throws SpiException {
-    Configuration configuration = parse(flags);
+    List<String> ofServer = new ArrayList<>(flags);
+    boolean withPluginControllers = ofServer.remove(ControlPlaneProvider.PLUGIN_CONTROLLERS);
+    Configuration configuration = parse(ofServer);
     applyLogLevel(configuration);
-    return of(configuration, jarFolder, data);
+    return of(configuration, jarFolder, data, withPluginControllers);
   }
 
   static Configuration parse(List<String> flags) throws SpiException {
@@ -93,18 +96,26 @@ public record EmbeddedSettings(ServerOptions options, PluginRegistry plugins, Li
 
   static EmbeddedSettings of(Configuration configuration, Path jarFolder, Path data)
       throws SpiException {
+    return of(configuration, jarFolder, data, /* withPluginControllers= */ false);
+  }
+
+  private static EmbeddedSettings of(
+      Configuration given, Path jarFolder, Path data, boolean withPluginControllers)
+      throws SpiException {
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     CommandEnvironment environment = new CommandEnvironment(nowhere, nowhere, DEFAULTS, jarFolder);
     KubernetesSettings.check(
-        configuration,
+        given,
         warning ->
             LOG.atWarn()
                 .addKeyValue("warning", warning)
                 .log(
                     "ignoring an item of --kubernetes-version, --feature-gates or --runtime-config"));
-    PluginRegistry plugins = PluginFolder.load(configuration, environment);
+    PluginRegistry plugins = PluginFolder.load(given, environment);
     try {
+      Configuration configuration =
+          withPluginControllers ? PluginControllers.addTo(given, plugins) : given;
       EnabledExtensions.checkSections(configuration, plugins);
       EnabledExtensions extensions = EnabledExtensions.of(configuration);
       extensions.check(plugins);

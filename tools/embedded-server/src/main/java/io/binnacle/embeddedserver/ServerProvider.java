@@ -30,6 +30,9 @@ public final class ServerProvider implements ControlPlaneProvider {
   private EmbeddedServer start(List<String> flags, Path jarFolder)
       throws SpiException, InterruptedException {
     SharedHeap.ofProcess().requireRoom(0);
+    if (flags.contains(PLUGIN_CONTROLLERS)) {
+      return EmbeddedServer.start(EmbeddedSettings.of(flags, jarFolder, MemoryDirectory.create()));
+    }
     ControlPlaneTemplate known = templates.get(flags);
     Configuration configuration =
         known == null ? EmbeddedSettings.parse(flags) : known.configuration();
