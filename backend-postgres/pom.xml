@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>files</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>spi-tck</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,7 +1,6 @@
 package io.binnacle.backend.postgres;
 
 import io.binnacle.spi.SpiException;
-import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -55,6 +54,7 @@ final class ConnectionSource extends PGSimpleDataSource {
       """;
 
   private final transient Optional<Path> passwordFile;
+  private final transient TextReader files;
   private final transient Optional<String> searchPath;
   private final transient boolean isVerifiedByDefault;
   private final transient AtomicLong opened = new AtomicLong();
@@ -70,7 +70,14 @@ final class ConnectionSource extends PGSimpleDataSource {
     }
   }
 
-  ConnectionSource(PostgresPlugin.Config config) {
+  /// Reads a file that people write, as [io.binnacle.spi.ExtensionContext#readText] does.
+  @FunctionalInterface
+  interface TextReader {
+    String read(Path file) throws SpiException;
+  }
+
+  ConnectionSource(PostgresPlugin.Config config, TextReader files) {
+    this.files = files;
     passwordFile = config.passwordFile();
     setUrl(config.url());
     // The driver's default accepts any certificate, and also no TLS at all.
@@ -242,13 +249,11 @@ final class ConnectionSource extends PGSimpleDataSource {
         : "";
   }
 
-  private static String password(Path file) throws SpiException {
+  String password(Path file) throws SpiException {
     try {
-      return Files.readString(file).lines().findFirst().orElse("");
-    } catch (IOException e) {
-      String reason = Files.exists(file) ? e.toString() : "no such file";
-      throw SpiException.misconfigured(
-          "storage.postgres.password-file: cannot read " + file + ": " + reason);
+      return files.read(file).lines().findFirst().orElse("");
+    } catch (SpiException e) {
+      throw SpiException.misconfigured("storage.postgres.password-file: " + e.getMessage());
     }
   }
 }

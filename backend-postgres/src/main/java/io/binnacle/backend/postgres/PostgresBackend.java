@@ -51,12 +51,13 @@ final class PostgresBackend implements StorageBackend, Checkable {
       Optional<String> name,
       boolean hasJoined,
       Path directory,
+      ConnectionSource.TextReader files,
       BiConsumer<String, Throwable> stopServer) {
     this.config = config;
     this.name = name;
     this.hasJoined = hasJoined;
     this.directory = new StoreDirectory(directory);
-    this.source = new ConnectionSource(config);
+    this.source = new ConnectionSource(config, files);
     this.rollbacks = new RollbackDetector(this.directory, newest);
     this.database = new Database(source, config.connections(), newest, rollbacks, stopServer);
     this.checks = new DatabaseChecks(database);

@@ -81,6 +81,7 @@ public final class PostgresPlugin implements Plugin {
           context.peers().map(PeerNetwork::name),
           context.peers().filter(peers -> peers.entrance() instanceof Entrance.Join).isPresent(),
           context.dataDirectory(),
+          context::readText,
           context::fail);
     }
   }

@@ -3,7 +3,9 @@ package io.binnacle.backend.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.files.TextFile;
 import java.io.FileNotFoundException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -44,7 +46,8 @@ class ConfigTest {
   @CsvSource({"'', 2", "?connectTimeout=10, 10", "?user=a&connectTimeout=0, 0"})
   void aDeadHostIsGivenUpBeforeTheServersRowExpires(String parameters, int seconds) {
     String url = "jdbc:postgresql://a,b/binnacle" + parameters;
-    assertThat(new ConnectionSource(config(url, Optional.empty())).getConnectTimeout())
+    assertThat(
+            new ConnectionSource(config(url, Optional.empty()), TextFile::read).getConnectTimeout())
         .isEqualTo(seconds);
   }
 
@@ -52,9 +55,21 @@ class ConfigTest {
   void aMissingPasswordFileIsFoundWithoutConnecting(@TempDir Path folder) {
     Path file = folder.resolve("missing");
     ConnectionSource source =
-        new ConnectionSource(config("jdbc:postgresql://db/binnacle", Optional.of(file)));
+        new ConnectionSource(
+            config("jdbc:postgresql://db/binnacle", Optional.of(file)), TextFile::read);
     assertThatThrownBy(source::check)
-        .hasMessage("storage.postgres.password-file: cannot read " + file + ": no such file");
+        .hasMessage("storage.postgres.password-file: " + file + ": cannot be read: there is no such file or directory");
+  }
+
+  @Test
+  void aPasswordFileMayBeSavedByPowerShell(@TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("password"), "\uFEFFsecret\r\n", StandardCharsets.UTF_16LE);
+    assertThat(
+            new ConnectionSource(config("jdbc:postgresql://db/b", Optional.empty()), TextFile::read)
+                .password(file))
+        .isEqualTo("secret");
   }
 
   private static ConnectionSource withKey(Path file, String label, String algorithm)
@@ -67,7 +82,8 @@ class ConfigTest {
         file,
         "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
             .formatted(label, Base64.getMimeEncoder().encodeToString(key)));
-    return new ConnectionSource(config("jdbc:postgresql://db/b?sslkey=" + file, Optional.empty()));
+    return new ConnectionSource(
+        config("jdbc:postgresql://db/b?sslkey=" + file, Optional.empty()), TextFile::read);
   }
 
   @ParameterizedTest
@@ -107,7 +123,7 @@ class ConfigTest {
           """)
   void onlyAnExplicitModeLeavesARemoteDatabaseUnverified(String address, boolean isUnverified) {
     PostgresPlugin.Config config = config("jdbc:postgresql://" + address, Optional.empty());
-    assertThat(new ConnectionSource(config).isUnverified()).isEqualTo(isUnverified);
+    assertThat(new ConnectionSource(config, TextFile::read).isUnverified()).isEqualTo(isUnverified);
   }
 
   @ParameterizedTest
@@ -121,7 +137,8 @@ class ConfigTest {
   void withoutACaOfItsOwnADatabaseIsVerifiedWithThoseOfJava(
       String address, String mode, String factory) {
     ConnectionSource source =
-        new ConnectionSource(config("jdbc:postgresql://" + address, Optional.empty()));
+        new ConnectionSource(
+            config("jdbc:postgresql://" + address, Optional.empty()), TextFile::read);
     assertThat(source.getSslMode()).isEqualTo(mode);
     assertThat(source.getSslfactory()).endsWith(factory);
   }
@@ -132,7 +149,8 @@ class ConfigTest {
     Files.createFile(Files.createDirectory(home.resolve(".postgresql")).resolve("postgresql.crt"));
     String before = System.setProperty("user.home", home.toString());
     try {
-      var source = new ConnectionSource(config("jdbc:postgresql://db/b", Optional.empty()));
+      var source =
+          new ConnectionSource(config("jdbc:postgresql://db/b", Optional.empty()), TextFile::read);
       var noCa =
           new SQLException(
               "Could not open SSL root certificate file", "08006", new FileNotFoundException());

@@ -2,6 +2,7 @@ package io.binnacle.backend.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.testing.Tier;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +34,8 @@ class FailoverTest {
       ConnectionSource source =
           new ConnectionSource(
               new PostgresPlugin.Config(
-                  url, primary.passwordFile(), 2, primary.compactionInterval()));
+                  url, primary.passwordFile(), 2, primary.compactionInterval()),
+              TextFile::read);
       source.getConnection().close();
       assertThat(attempts.getAndSet(0)).isPositive();
 

@@ -8,6 +8,7 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.StorageException;
@@ -64,7 +65,7 @@ class FailuresTest {
   /// Commits a key while the database waits for a lock, which is released after the failure.
   private Code failureWhileBlocked(String when) throws Exception {
     onEntries(when, "PERFORM pg_advisory_xact_lock(1)");
-    try (Connection blocker = new ConnectionSource(config).getConnection()) {
+    try (Connection blocker = new ConnectionSource(config, TextFile::read).getConnection()) {
       new Transaction(blocker).execute("SELECT pg_advisory_lock(1)");
       return failureOf(() -> backend.store().commit(putting("/fault", "1").within(SHORT)));
     }
@@ -141,7 +142,7 @@ class FailuresTest {
 
   @Test
   void requestsSucceedOnceAnyConnectionReachesTheDatabaseAgain() throws Exception {
-    ConnectionSource source = new ConnectionSource(config);
+    ConnectionSource source = new ConnectionSource(config, TextFile::read);
     StoreDirectory directory = new StoreDirectory(folder.resolve("b"));
     NewestRevision newest = new NewestRevision();
     RollbackDetector rollbacks = new RollbackDetector(directory, newest);

@@ -7,6 +7,7 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.StorageProblem;
 import io.binnacle.testing.PostgresServer;
@@ -73,7 +74,7 @@ class OtherSessionsTest {
   @Test
   void aSessionThatHoldsTheLockOfTheElectionDoesNotKeepAServerFromStarting() throws Exception {
     servers.start(config, "a").close();
-    try (Connection connection = new ConnectionSource(config).getConnection()) {
+    try (Connection connection = new ConnectionSource(config, TextFile::read).getConnection()) {
       connection.setAutoCommit(false);
       Transaction stalled = new Transaction(connection);
       stalled.allowPauses();
@@ -86,8 +87,8 @@ class OtherSessionsTest {
   @Test
   void theSessionOfAnotherProgramIsReportedButNotEnded() throws Exception {
     PostgresBackend a = servers.start(config, "a");
-    try (Connection connection = new ConnectionSource(config).getConnection();
-        Connection ofBackup = new ConnectionSource(config).getConnection()) {
+    try (Connection connection = new ConnectionSource(config, TextFile::read).getConnection();
+        Connection ofBackup = new ConnectionSource(config, TextFile::read).getConnection()) {
       ofBackup.setAutoCommit(false);
       Transaction backup = new Transaction(ofBackup);
       backup.allowPauses();
@@ -108,7 +109,7 @@ class OtherSessionsTest {
   @Test
   void aBlockerIsStillNamedBetweenTwoStatementsThatWaitForIt() throws Exception {
     servers.start(config, "a").close();
-    ConnectionSource source = new ConnectionSource(config);
+    ConnectionSource source = new ConnectionSource(config, TextFile::read);
     LockWatchdog watchdog = new LockWatchdog();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         Connection ofWaiter = source.getConnection();
@@ -141,7 +142,7 @@ class OtherSessionsTest {
   @Test
   void anOldSnapshotIsReportedUntilItEnds() throws Exception {
     PostgresBackend a;
-    try (Connection connection = new ConnectionSource(config).getConnection()) {
+    try (Connection connection = new ConnectionSource(config, TextFile::read).getConnection()) {
       Transaction dump = new Transaction(connection);
       dump.execute("SET application_name = 'pg_dump'");
       connection.setAutoCommit(false);

@@ -2,6 +2,7 @@ package io.binnacle.backend.postgres;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Commit;
@@ -37,6 +38,7 @@ final class Servers implements AutoCloseable {
             Optional.of(name),
             /* hasJoined= */ false,
             folder.resolve(name),
+            TextFile::read,
             (why, _) -> stopReasons.add(why));
     backends.add(backend);
     return backend;

@@ -1,5 +1,6 @@
 package io.binnacle.backend.postgres;
 
+import io.binnacle.files.TextFile;
 import io.binnacle.testing.PostgresServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +26,7 @@ final class TestDatabase {
   }
 
   static void execute(PostgresPlugin.Config config, String sql) {
-    try (Connection connection = new ConnectionSource(config).getConnection()) {
+    try (Connection connection = new ConnectionSource(config, TextFile::read).getConnection()) {
       new Transaction(connection).execute(sql);
     } catch (SQLException e) {
       throw new AssertionError(sql, e);
@@ -33,7 +34,7 @@ final class TestDatabase {
   }
 
   static long number(PostgresPlugin.Config config, String query) {
-    try (Connection connection = new ConnectionSource(config).getConnection()) {
+    try (Connection connection = new ConnectionSource(config, TextFile::read).getConnection()) {
       return new Transaction(connection).number(query);
     } catch (SQLException e) {
       throw new AssertionError(query, e);
