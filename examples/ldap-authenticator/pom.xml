@@ -70,7 +70,7 @@
             <manifestEntries>
               <Binnacle-Plugin>${project.artifactId}</Binnacle-Plugin>
               <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
-              <!-- The lowest version of the SPI that has all that the plugin uses. -->
+              <!-- The version of the SPI that the plugin is built with. -->
               <Binnacle-Spi>2.0</Binnacle-Spi>
             </manifestEntries>
           </archive>

@@ -23,8 +23,6 @@ import java.util.Optional;
 ///
 /// The schema of a custom resource must allow all fields of the conditions, or the server drops
 /// them and the object never stays equal.
-///
-/// @since 2.0
 public final class Conditions {
   private static final String TRANSITION_TIME = "lastTransitionTime";
 

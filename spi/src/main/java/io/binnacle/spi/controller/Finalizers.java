@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 ///   client.update(BUCKETS, "", Finalizers.without(bucket, CLEANUP));
 /// }
 /// ```
-///
-/// @since 2.0
 public final class Finalizers {
   private Finalizers() {}
 

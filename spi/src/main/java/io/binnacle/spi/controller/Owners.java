@@ -17,7 +17,7 @@ import java.util.Optional;
 /// client.apply(QUOTAS, "", quota);
 /// ```
 ///
-/// @since 2.0
+/// [Trigger#ownedBy] reconciles the owner when the object changes.
 public final class Owners {
   private Owners() {}
 
