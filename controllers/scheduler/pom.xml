@@ -97,5 +97,10 @@
       <artifactId>control-plane</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>apimachinery</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 </project>
