@@ -8,6 +8,7 @@ import io.binnacle.spi.authorization.AuthorizerFactory;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.encryption.KeyManagementFactory;
 import io.binnacle.spi.scheduler.SchedulerPluginFactory;
+import io.binnacle.spi.storage.StorageEngineFactory;
 import io.binnacle.spi.storage.StorageFactory;
 import java.util.List;
 
@@ -65,7 +66,13 @@ public interface Plugin {
     return List.of();
   }
 
+  /// Returns the stores that are replicated, or shared by several servers.
   default List<StorageFactory<?>> storage() {
+    return List.of();
+  }
+
+  /// Returns the stores for one machine, which the server builds on an engine.
+  default List<StorageEngineFactory<?>> storageEngines() {
     return List.of();
   }
 

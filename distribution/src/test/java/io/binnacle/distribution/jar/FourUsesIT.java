@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.JDBC;
 
 /// One short test of the built jar for each way to use it. The full tier has the details.
 @Tag(Tier.ESSENTIAL)
@@ -64,14 +65,29 @@ class FourUsesIT {
 
   @Test
   void aPluginJarInAFolderReplacesTheStore() throws Exception {
-    Path plugins = Checkout.resolve("distribution/src/test/resources/releases/d78fc1f0/plugins");
-    try (JarProcess server =
-            JarProcess.ready(folder, "--plugins-dir", plugins.toString(), "--store", "jsonl");
+
+    Path plugin = Files.createDirectories(folder.resolve("plugins/sqlite-store"));
+    Path driver = Path.of(JDBC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Files.copy(driver, plugin.resolve("driver.jar"));
+    Path sources = Checkout.resolve("examples/sqlite-store/src/main/java");
+    String code =
+        Files.readString(sources.resolve("io/binnacle/examples/sqlite/SqlitePlugin.java"));
+    new SourcePlugin(
+            "sqlite-store",
+            "1.0",
+            "2.0",
+            "io.binnacle.examples.sqlite.SqlitePlugin",
+            code,
+            Map.of())
+        .write(plugin.resolve("store.jar"), folder, sources, driver);
+
+    try (JarProcess server = JarProcess.ready(folder, "--plugins-dir=plugins", "--store=sqlite");
         AdminClient admin = server.admin()) {
       assertThat(admin.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"a\"}}").statusCode())
           .isEqualTo(201);
 
-      assertThat(admin.get("/binnacle/status").body()).contains("\"jsonl\"");
+      assertThat(admin.get("/binnacle/status").body()).contains("\"sqlite\"");
+      assertThat(folder.resolve("data/store/store.db")).isNotEmptyFile();
     }
   }
 

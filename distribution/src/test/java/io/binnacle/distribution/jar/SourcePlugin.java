@@ -3,11 +3,13 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds a plugin's jar from one source file, with the commands of the tutorial.
@@ -23,12 +25,18 @@ record SourcePlugin(
     Map<String, String> resources) {
 
   /// Overwrites the jar in place, as `cp` does.
-  void write(Path jar, Path scratch) throws IOException {
+  ///
+  /// @param classPath libraries, and directories with further sources that the file uses
+  void write(Path jar, Path scratch, Path... classPath) throws IOException {
     Path work = Files.createTempDirectory(scratch, "build");
     Path file =
         Files.writeString(work.resolve(className.replaceFirst(".*\\.", "") + ".java"), source);
     Path classes = work.resolve("classes");
-    run("javac", "-cp", JarServer.jar(), "-d", classes, file);
+    String path =
+        Stream.concat(Stream.of(JarServer.jar()), Stream.of(classPath))
+            .map(Object::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    run("javac", "-cp", path, "-d", classes, file);
     Path services = Files.createDirectories(classes.resolve("META-INF/services"));
     Files.writeString(services.resolve("io.binnacle.spi.Plugin"), className);
     for (Map.Entry<String, String> resource : resources.entrySet()) {

@@ -136,8 +136,7 @@ public final class ConfigBinder {
     return Collections.unmodifiableMap(members);
   }
 
-  private static void refuseUnknownKeys(
-      RecordComponent[] components, ObjectValue section, String path)
+  static void refuseUnknownKeys(RecordComponent[] components, ObjectValue section, String path)
       throws ConfigurationException {
     List<String> knownKeys = new ArrayList<>();
     for (RecordComponent component : components) {

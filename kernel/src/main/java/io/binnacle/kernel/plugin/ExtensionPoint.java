@@ -29,7 +29,14 @@ public record ExtensionPoint<T>(
     Function<Plugin, ? extends List<? extends ExtensionDefinition<?>>> factories) {
 
   public static final ExtensionPoint<StorageBackend> STORAGE =
-      new ExtensionPoint<>("storage", "store", StorageBackend.class, Plugin::storage);
+      new ExtensionPoint<>(
+          "storage",
+          "store",
+          StorageBackend.class,
+          plugin ->
+              Stream.<ExtensionDefinition<?>>concat(
+                      plugin.storage().stream(), plugin.storageEngines().stream())
+                  .toList());
   public static final ExtensionPoint<Authenticator> AUTHENTICATION =
       new ExtensionPoint<>(
           "authentication", "authenticator", Authenticator.class, Plugin::authenticators);

@@ -39,7 +39,7 @@ final class PluginLoader {
   }
 
   PluginRegistry registry(PluginSections sections) {
-    return new PluginRegistry(plugins, extensions, problems, loaders, sections);
+    return new PluginRegistry(plugins, extensions, problems, loaders, sections, Optional.empty());
   }
 
   void loadBuiltIn() {

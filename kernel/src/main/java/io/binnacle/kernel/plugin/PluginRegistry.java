@@ -10,6 +10,8 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.ControllerFactory;
 import io.binnacle.spi.storage.StorageBackend;
+import io.binnacle.spi.storage.StorageEngine;
+import io.binnacle.spi.storage.StorageEngineFactory;
 import io.binnacle.spi.storage.StorageFactory;
 import io.binnacle.spi.storage.StoreContext;
 import java.io.IOException;
@@ -32,18 +34,21 @@ public final class PluginRegistry implements AutoCloseable {
   private final List<PluginProblem> problems;
   private final List<PluginClassLoader> loaders;
   private final PluginSections sections;
+  private final Optional<EngineWrapper<?>> engines;
 
   PluginRegistry(
       List<LoadedPlugin> plugins,
       List<Extension> extensions,
       List<PluginProblem> problems,
       List<PluginClassLoader> loaders,
-      PluginSections sections) {
+      PluginSections sections,
+      Optional<EngineWrapper<?>> engines) {
     this.plugins = List.copyOf(plugins);
     this.extensions = List.copyOf(extensions);
     this.problems = List.copyOf(problems);
     this.loaders = List.copyOf(loaders);
     this.sections = sections;
+    this.engines = engines;
   }
 
   /// An extension's factory.
@@ -86,7 +91,13 @@ public final class PluginRegistry implements AutoCloseable {
             List.of());
     updated.add(
         new Extension(ExtensionPoint.STORAGE, factory, factory.name(), plugin, Optional.empty()));
-    return new PluginRegistry(plugins, updated, problems, loaders, sections);
+    return new PluginRegistry(plugins, updated, problems, loaders, sections, engines);
+  }
+
+  /// Returns a registry that can create the stores of plugins that provide only an engine.
+  public PluginRegistry withEngines(EngineWrapper<?> wrapper) {
+    return new PluginRegistry(
+        plugins, extensions, problems, loaders, sections, Optional.of(wrapper));
   }
 
   /// Checks that a server can start with these plugins: that all in the folder are loaded, and that
@@ -170,7 +181,20 @@ public final class PluginRegistry implements AutoCloseable {
   /// Checks that the extension exists and that its configuration is valid, without creating it.
   public void check(ExtensionPoint<?> point, ExtensionChoice choice) throws SpiException {
     Extension extension = find(point, choice);
-    bind(extension, extension.factory().configType(), choice);
+    ExtensionChoice own = choice;
+    if (extension.factory() instanceof StorageEngineFactory) {
+      engineWrapper().check(choice, extension.factory().configType());
+      own = engineWrapper().forEngine(choice);
+    }
+    bind(extension, extension.factory().configType(), own);
+  }
+
+  /// Returns the record that has a store's keys for the retention of history, if it has any.
+  public Class<? extends Record> storeSettingsType(ExtensionChoice choice) throws PluginException {
+    ExtensionDefinition<?> factory = factory(ExtensionPoint.STORAGE, choice);
+    return factory instanceof StorageEngineFactory
+        ? engineWrapper().settingsType()
+        : factory.configType();
   }
 
   /// Creates a selected extension other than a store from its configuration, without starting it.
@@ -186,7 +210,7 @@ public final class PluginRegistry implements AutoCloseable {
       throws SpiException {
     Extension extension = find(point, choice);
     return create(
-        point,
+        point.type(),
         extension,
         choice,
         creation(extension, (ExtensionFactory<?, ?>) extension.factory(), choice, context),
@@ -197,12 +221,40 @@ public final class PluginRegistry implements AutoCloseable {
   public StorageBackend createStore(
       ExtensionChoice choice, StoreContext context, PluginFailureLog failures) throws SpiException {
     Extension extension = find(ExtensionPoint.STORAGE, choice);
+    if (extension.factory() instanceof StorageEngineFactory<?> factory) {
+      return createOnEngine(extension, factory, engineWrapper(), choice, context, failures);
+    }
     return create(
-        ExtensionPoint.STORAGE,
+        ExtensionPoint.STORAGE.type(),
         extension,
         choice,
         creation(extension, (StorageFactory<?>) extension.factory(), choice, context),
         failures);
+  }
+
+  private <C extends Record, S extends Record> StorageBackend createOnEngine(
+      Extension extension,
+      StorageEngineFactory<C> factory,
+      EngineWrapper<S> wrapper,
+      ExtensionChoice choice,
+      StoreContext context,
+      PluginFailureLog failures)
+      throws SpiException {
+    C configuration = bind(extension, factory.configType(), wrapper.forEngine(choice));
+    StorageEngine engine =
+        create(
+            StorageEngine.class,
+            extension,
+            choice,
+            () -> factory.create(configuration, context),
+            failures);
+    return wrapper.wrap(engine, wrapper.settingsIn(choice), context);
+  }
+
+  /// @throws IllegalStateException unless this registry is a result of [#withEngines]
+  public EngineWrapper<?> engineWrapper() {
+    return engines.orElseThrow(
+        () -> new IllegalStateException("this registry has no wrapper for engines"));
   }
 
   /// A call of a plugin's code.
@@ -229,21 +281,21 @@ public final class PluginRegistry implements AutoCloseable {
   }
 
   private static <T> T create(
-      ExtensionPoint<T> point,
+      Class<T> type,
       Extension extension,
       ExtensionChoice choice,
       Call<?> creation,
       PluginFailureLog failures)
       throws SpiException {
     if (extension.boundary().isEmpty()) {
-      return point.type().cast(creation.run());
+      return type.cast(creation.run());
     }
     PluginFailureLog.Source source =
-        new PluginFailureLog.Source(extension.plugin().name(), point, extension.name());
+        new PluginFailureLog.Source(extension.plugin().name(), extension.point(), extension.name());
     Call<T> reporting =
         () -> {
           try {
-            return point.type().cast(creation.run());
+            return type.cast(creation.run());
           } catch (RuntimeException defect) {
             failures.report(source, "create", defect);
             throw defect;
@@ -253,7 +305,7 @@ public final class PluginRegistry implements AutoCloseable {
         .boundary()
         .get()
         .wrap(
-            point.type(),
+            type,
             callPlugin(extension, choice, reporting),
             (method, failure) -> failures.report(source, method, failure));
   }

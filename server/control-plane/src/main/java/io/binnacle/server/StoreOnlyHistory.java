@@ -2,7 +2,6 @@ package io.binnacle.server;
 
 import io.binnacle.kernel.plugin.ConfigBinder;
 import io.binnacle.kernel.plugin.ExtensionChoice;
-import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.SpiException;
@@ -22,9 +21,7 @@ final class StoreOnlyHistory {
   static ExtensionChoice storeOf(ServerOptions options, PluginRegistry plugins)
       throws SpiException {
     ExtensionChoice store = options.storage();
-    return options.isStoreOnly()
-        ? ofAnyAge(store, plugins.factory(ExtensionPoint.STORAGE, store).configType())
-        : store;
+    return options.isStoreOnly() ? ofAnyAge(store, plugins.storeSettingsType(store)) : store;
   }
 
   /// Returns the store without its limit on the age of history, unless the configuration sets that

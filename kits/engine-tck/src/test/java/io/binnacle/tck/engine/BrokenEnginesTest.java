@@ -2,7 +2,6 @@ package io.binnacle.tck.engine;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.mvcc.commit.Row;
 import io.binnacle.spi.storage.StorageEngine;
 import io.binnacle.spi.value.Bytes;
 import java.io.IOException;

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.mvcc.Backup;
 import io.binnacle.mvcc.HistoryLimits;
-import io.binnacle.mvcc.commit.Row;
 import io.binnacle.mvcc.engine.EngineBackend;
 import io.binnacle.spi.storage.Change;
 import io.binnacle.spi.storage.Consistency;

@@ -1,6 +1,5 @@
 package io.binnacle.tck.engine;
 
-import io.binnacle.mvcc.commit.Row;
 import io.binnacle.spi.storage.StorageEngine;
 import io.binnacle.spi.value.Bytes;
 import java.io.FileInputStream;

@@ -45,10 +45,11 @@ public final class PluginFolder {
       environment.warn(configuration.sourceOf(Setting.PLUGINS_DIR) + " " + risk);
     }
     return PluginRegistry.load(
-        PluginFolder.class.getClassLoader(),
-        folder,
-        new PluginSections(
-            configuration.sections(ExtensionPoint.PLUGINS), configuration.fileName()));
+            PluginFolder.class.getClassLoader(),
+            folder,
+            new PluginSections(
+                configuration.sections(ExtensionPoint.PLUGINS), configuration.fileName()))
+        .withEngines(new EngineStores());
   }
 
   /// Returns the directory from which plugins are loaded by default, if it exists.

@@ -13,9 +13,9 @@ import io.binnacle.manifests.ManifestObject;
 import io.binnacle.manifests.plugin.PluginObjects;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.SpiException;
-import java.util.LinkedHashMap;
+import io.binnacle.spi.storage.StorageEngineFactory;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// Prints the configuration keys and the manifests of a plugin.
@@ -35,7 +35,7 @@ public final class DescribePluginCommand {
       call.print("Name:     " + plugin.name());
       call.print("Version:  " + plugin.version());
       call.print("Source:   " + plugin.source());
-      printKeys(call, plugin);
+      printKeys(call, plugin, plugins);
       List<ManifestObject> objects = PluginObjects.inManifestsOf(plugin);
       if (!objects.isEmpty()) {
         call.print("\nObjects:");
@@ -61,31 +61,41 @@ public final class DescribePluginCommand {
                         + "; `binnacle plugins` lists them"));
   }
 
-  private static void printKeys(CommandCall call, LoadedPlugin plugin) {
-    Map<String, Class<?>> sections = new LinkedHashMap<>();
-    sections.put(ExtensionPoint.PLUGINS.key() + "." + plugin.name(), plugin.configType());
+  private record Section(String path, Class<?> type) {}
+
+  private static void printKeys(CommandCall call, LoadedPlugin plugin, PluginRegistry plugins) {
+    List<Section> sections = new ArrayList<>();
+    sections.add(
+        new Section(ExtensionPoint.PLUGINS.key() + "." + plugin.name(), plugin.configType()));
     call.print("\nExtensions:");
     for (LoadedPlugin.ProvidedExtension extension : plugin.extensions()) {
       call.print("  " + extension.point() + "/" + extension.name());
       if (!plugin.shares(extension.factory().configType())) {
         boolean isInProfile = extension.point().equals(ExtensionPoint.SCHEDULING);
-        sections.put(
-            isInProfile
-                ? "pluginConfig[" + extension.name() + "].args"
-                : extension.point() + "." + extension.name(),
-            extension.factory().configType());
+        sections.add(
+            new Section(
+                isInProfile
+                    ? "pluginConfig[" + extension.name() + "].args"
+                    : extension.point() + "." + extension.name(),
+                extension.factory().configType()));
+      }
+      if (extension.factory() instanceof StorageEngineFactory) {
+        sections.add(
+            new Section(
+                extension.point() + "." + extension.name(),
+                plugins.engineWrapper().settingsType()));
       }
     }
-    if (sections.values().stream().allMatch(type -> ConfigKey.of(type).isEmpty())) {
+    if (sections.stream().allMatch(section -> ConfigKey.of(section.type()).isEmpty())) {
       return;
     }
     TextTable table = new TextTable();
     table.add("KEY", "TYPE", "DEFAULT");
     sections.forEach(
-        (section, type) -> {
-          for (ConfigKey key : ConfigKey.of(type)) {
+        section -> {
+          for (ConfigKey key : ConfigKey.of(section.type())) {
             table.add(
-                section + "." + key.path(),
+                section.path() + "." + key.path(),
                 key.typeName(UnaryOperator.identity()),
                 key.isRequired() ? "<required>" : key.defaultValue().orElse("<none>"));
           }
