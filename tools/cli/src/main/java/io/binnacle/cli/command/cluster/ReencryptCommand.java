@@ -62,8 +62,8 @@ public final class ReencryptCommand {
           "the files of these servers may still have the earlier values: "
               + String.join(", ", uncertain)
               + "; if their data directory has a previous-N directory, delete it and run this command"
-              + " again. Otherwise, their store was compacted and defragmented, but does not"
-              + " implement purgeHistory");
+              + " again. Otherwise, their store was compacted and defragmented, but cannot"
+              + " erase old values from its files");
     }
   }
 }
