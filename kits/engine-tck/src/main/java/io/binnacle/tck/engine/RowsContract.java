@@ -142,7 +142,7 @@ abstract class RowsContract {
             assertThat(all(engine))
                 .as("the rows after %d writes", seen)
                 .hasSizeGreaterThanOrEqualTo(seen);
-            Thread.yield();
+            Thread.sleep(1); // Lets the other readers run.
           }
           return true;
         };
@@ -174,8 +174,11 @@ abstract class RowsContract {
     StorageEngine engine = open("store");
 
     Thread.currentThread().interrupt();
-    catchThrowable(() -> all(engine)); // This read may fail.
+    Throwable failure = catchThrowable(() -> all(engine));
     Thread.interrupted();
+    assertThat(failure instanceof Error)
+        .as("the read may fail, but only with an exception")
+        .isFalse();
 
     engine.write(List.of(row(2, "b")), List.of());
     assertThat(all(engine)).containsExactly(row(1, "a"), row(2, "b"));

@@ -116,7 +116,7 @@ final class Layout {
   }
 
   static StorageEngine.Row encodeNumber(Bytes key, long number) {
-    return sealed(key, ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(number));
+    return sealed(key, ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(number).array());
   }
 
   static long decodeNumber(StorageEngine.Row row) throws StorageException {
@@ -147,9 +147,9 @@ final class Layout {
     Bytes key = key(CHANGE, row.revision(), row.key());
     return isSeparate
         ? List.of(
-            sealed(key, out.putInt(checksum(value))),
+            sealed(key, out.putInt(checksum(value)).array()),
             new StorageEngine.Row(withKind(VALUE, key), row.value()))
-        : List.of(sealed(key, out.put(value)));
+        : List.of(sealed(key, out.put(value).array()));
   }
 
   static StoredChange decode(StorageEngine.Row stored, SeparateValues values)
@@ -202,9 +202,10 @@ final class Layout {
   }
 
   /// @param contents has room left for the checksum
-  private static StorageEngine.Row sealed(Bytes key, ByteBuffer contents) {
-    contents.putInt(checksum(key, contents.array(), contents.position()));
-    return new StorageEngine.Row(key, Bytes.wrap(contents.array()));
+  private static StorageEngine.Row sealed(Bytes key, byte[] contents) {
+    int length = contents.length - Integer.BYTES;
+    ByteBuffer.wrap(contents).putInt(length, checksum(key, contents, length));
+    return new StorageEngine.Row(key, Bytes.wrap(contents));
   }
 
   private static ByteBuffer unsealed(StorageEngine.Row row) throws StorageException {
