@@ -2,9 +2,14 @@ package io.binnacle.examples.ldap;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
 
 /// OpenLDAP with the entries of `demo/entries.ldif`, as a child process.
 record Slapd(Process process, int ldapsPort, int startTlsPort) implements AutoCloseable {
@@ -29,11 +34,29 @@ record Slapd(Process process, int ldapsPort, int startTlsPort) implements AutoCl
     BufferedReader lines = process.inputReader();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       if (line.endsWith("slapd starting")) {
+        awaitListening(process, ldaps);
+        awaitListening(process, startTls);
         return new Slapd(process, ldaps, startTls);
       }
       printed.append(line).append('\n');
     }
     throw new IOException("slapd did not start:\n" + printed);
+  }
+
+  /// slapd can print that it is starting before its ports accept connections.
+  private static void awaitListening(Process process, int port) throws IOException {
+    Instant deadline = Instant.now().plusSeconds(20);
+    while (true) {
+      try (Socket _ = new Socket("127.0.0.1", port)) {
+        return;
+      } catch (ConnectException e) {
+        if (Instant.now().isAfter(deadline)) {
+          process.destroyForcibly();
+          throw e;
+        }
+        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+      }
+    }
   }
 
   static ServerSocket listen() throws IOException {
