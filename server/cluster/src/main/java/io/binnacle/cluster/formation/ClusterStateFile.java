@@ -18,13 +18,15 @@ import org.slf4j.LoggerFactory;
 ///
 /// The file can be lost: the other servers have the same facts.
 public final class ClusterStateFile {
+  public static final String NAME = "cluster-state.json";
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStateFile.class);
 
   private final Path file;
 
   /// @param data the data directory
   public ClusterStateFile(Path data) {
-    this.file = data.resolve("cluster-state.json");
+    this.file = data.resolve(NAME);
   }
 
   Optional<ClusterState> read() {

@@ -193,7 +193,7 @@ public final class StoppedStore implements AutoCloseable {
           fill(staging, store, snapshot, copyForReplacement(snapshot, reader), revisionBump);
           // The scheduled backups so far may have writes that the new store lacks.
           new BackupIdentity(data).forgetIds();
-          new ClusterStateFile(data)
+          new ClusterStateFile(staging)
               .writeRestored(
                   now,
                   accepted.state().revision(),

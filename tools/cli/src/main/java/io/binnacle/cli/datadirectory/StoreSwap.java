@@ -1,6 +1,7 @@
 package io.binnacle.cli.datadirectory;
 
 import io.binnacle.cli.join.ClusterJoin;
+import io.binnacle.cluster.formation.ClusterStateFile;
 import io.binnacle.cluster.maintenance.PreviousStores;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.files.DurableFile;
@@ -72,6 +73,7 @@ final class StoreSwap {
     for (String name : ClusterJoin.FILES) {
       moveIfPresent(data.resolve(name), previous.resolve(name));
     }
+    moveIfPresent(staging.resolve(ClusterStateFile.NAME), data.resolve(ClusterStateFile.NAME));
     moveIfPresent(OfflineStore.directory(staging), OfflineStore.directory(data));
     moveIfPresent(nameIn(staging), nameIn(data));
     Path kept =
