@@ -1,6 +1,5 @@
 package io.binnacle.kernel.engine;
 
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.operation.EngineOption;
@@ -25,6 +24,7 @@ import io.binnacle.kernel.write.DeleteOperation;
 import io.binnacle.kernel.write.KnownGoodObjects;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import io.binnacle.kernel.write.ObjectWriter;
 import io.binnacle.kernel.write.PatchOperation;
 import io.binnacle.kernel.write.ReviewOperation;
@@ -34,6 +34,7 @@ import io.binnacle.kernel.write.UpdateOperation;
 import io.binnacle.kernel.write.VerbAuthorizer;
 import io.binnacle.kernel.write.WriteSteps;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Clock;
 import java.util.EnumMap;
 import java.util.Map;
@@ -68,6 +69,7 @@ public record ResourceEngine(
       CreateOnUpdateAuthorizer createAuthorizer,
       VerbAuthorizer verbAuthorizer,
       Set<EngineOption> options,
+      ObjectSizeLimit sizeLimit,
       Clock clock,
       RandomGenerator random) {
     WriteSteps steps = new WriteSteps(admission, options, clock, random);
@@ -77,7 +79,7 @@ public record ResourceEngine(
     ProtobufRendering protobuf = new ProtobufRendering(catalog.get().schemas());
     Rendering rendering = new Rendering(tables, protobuf);
     ListRendering lists = new ListRendering(tables, protobuf);
-    ObjectWriter writer = new ObjectWriter(store, steps, knownGood);
+    ObjectWriter writer = new ObjectWriter(store, steps, knownGood, sizeLimit);
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     KubernetesVersion version = catalog.get().features().version();
     WatchOperation watch =

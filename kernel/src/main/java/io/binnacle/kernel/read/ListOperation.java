@@ -77,7 +77,7 @@ public final class ListOperation implements Operation {
       RequestTarget target, CollectionOptions options, SelectionPredicate selection) {
     String namespace = target.key().namespace();
     if (options.continueToken().isEmpty()) {
-      ResourceSnapshot snapshot = snapshot(target, options.listVersion());
+      ResourceSnapshot snapshot = snapshot(target, options, options.listVersion());
       ClientThreadLimit.awaitTurn();
       Optional<ObjectKey> onlyKey = selection.onlyKey(target);
       return onlyKey.isPresent()
@@ -91,7 +91,7 @@ public final class ListOperation implements Operation {
     }
     ListVersion listVersion =
         token.revision() < 0 ? new ListVersion.Latest() : new ListVersion.Exact(token.revision());
-    ResourceSnapshot snapshot = snapshot(target, listVersion, token);
+    ResourceSnapshot snapshot = snapshot(target, options, listVersion, token);
     // The page begins after this key: the one that the token names without its final `\0`.
     String last =
         token.start().endsWith("\0")
@@ -110,9 +110,18 @@ public final class ListOperation implements Operation {
     return ignoresLimit ? 0 : options.limit();
   }
 
-  private ResourceSnapshot snapshot(RequestTarget target, ListVersion version) {
+  private ResourceSnapshot snapshot(
+      RequestTarget target, CollectionOptions options, ListVersion version) {
+    // While its cache cannot load, upstream serves just these lists from etcd.
+    boolean isPlainPage =
+        options.limit() > 0
+            && options.labelSelector().isEmpty()
+            && options.fieldSelector().isEmpty();
+    Optional<String> fallback =
+        Optional.of(target.key().namespace())
+            .filter(namespace -> isPlainPage && !namespace.isEmpty());
     Deadline deadline = target.request().deadline();
-    ResourceSnapshot snapshot = store.snapshot(target.definition(), version, deadline);
+    ResourceSnapshot snapshot = store.snapshot(target.definition(), version, fallback, deadline);
     if (version instanceof ListVersion.Exact(long revision)) {
       store.requireVisibleHistory(
           target.definition(), target.key().namespace(), revision, deadline);
@@ -123,9 +132,12 @@ public final class ListOperation implements Operation {
   /// Returns the state at the revision of the first page. If that revision is compacted, the error
   /// has a token with which the client can continue at the newest revision.
   private ResourceSnapshot snapshot(
-      RequestTarget target, ListVersion listVersion, ContinueToken token) {
+      RequestTarget target,
+      CollectionOptions options,
+      ListVersion listVersion,
+      ContinueToken token) {
     try {
-      return snapshot(target, listVersion);
+      return snapshot(target, options, listVersion);
     } catch (ApiException failed) {
       if (failed.status().code() != 410) {
         throw failed;

@@ -55,13 +55,23 @@ final class HistoricalReads {
         return new ResourceSnapshot(revision, recent.get(), FieldIndex.NONE, unreadable);
       }
     }
+    return read(
+        resource,
+        objects,
+        "",
+        new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline));
+  }
+
+  /// Reads the objects of a namespace from the store, or those of all namespaces.
+  ResourceSnapshot read(
+      ResourceDefinition resource, ResourceCache objects, String namespace, ReadOptions options)
+      throws StorageException {
     String prefix = StorageKeys.prefix(resource);
     long began = System.nanoTime();
     Page page =
         store.list(
-            KeyRange.prefix(Bytes.utf8(prefix)),
-            StoreListOptions.wholeRange(
-                new ReadOptions(Consistency.LOCAL, OptionalLong.of(revision), deadline)));
+            KeyRange.prefix(Bytes.utf8(prefix + (namespace.isEmpty() ? "" : namespace + "/"))),
+            StoreListOptions.wholeRange(options));
     RequestTrace.spent(Latency.STORE, began);
     long read = System.nanoTime();
     metrics.of(resource.address()).recordStoreList(page.entries().size(), read - began);
@@ -95,7 +105,10 @@ final class HistoricalReads {
     RequestTrace.spent(Latency.DECODING, read);
     served.addAll(ObjectVersion.toServed(stored, objects.conversion()));
     return new ResourceSnapshot(
-        revision, ResourceSnapshot.NO_OBJECTS.withOnly(served), FieldIndex.NONE, unreadable);
+        options.atRevision().orElse(page.revision()),
+        ResourceSnapshot.NO_OBJECTS.withOnly(served),
+        FieldIndex.NONE,
+        unreadable);
   }
 
   /// Starts a watch whose first event is the first change after a revision.

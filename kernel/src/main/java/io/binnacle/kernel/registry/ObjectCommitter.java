@@ -1,6 +1,5 @@
 package io.binnacle.kernel.registry;
 
-import java.util.function.UnaryOperator;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.ResourceMeter;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Encodes objects and commits them to the store, for [ObjectStoreWriter]. Thread-safe; blocks.
 final class ObjectCommitter {
@@ -33,6 +33,9 @@ final class ObjectCommitter {
   static final long ABSENT = 0;
 
   private static final long NO_LEASE = 0;
+
+  /// Half of etcd's default limit. Protobuf is rarely larger than JSON, and never by that much.
+  private static final int LARGE = 3 << 18;
 
   /// The size of the largest request body. An object that its `managedFields` made larger could not
   /// be sent back in an update, so it is stored without them, as kube-apiserver does when etcd
@@ -72,9 +75,9 @@ final class ObjectCommitter {
       PendingWrites.Write write,
       List<RelatedWrite> related) {}
 
-  EncodedWrite encode(
-      ResourceDefinition resource, ObjectKey key, ObjectValue object, List<RelatedWrite> related) {
-    return encode(resource, key, object, related, UnaryOperator.identity());
+  EncodedWrite encode(ResourceDefinition resource, ObjectKey key, ObjectValue object) {
+    return encode(
+        resource, key, object, List.of(), UnaryOperator.identity(), UnaryOperator.identity());
   }
 
   /// @param complete changes the object after its conversion to the storage version
@@ -83,11 +86,16 @@ final class ObjectCommitter {
       ObjectKey key,
       ObjectValue object,
       List<RelatedWrite> related,
-      UnaryOperator<ObjectValue> complete) {
+      UnaryOperator<ObjectValue> complete,
+      UnaryOperator<ObjectValue> ifLarge) {
     ResourceCache cache = caches.apply(resource);
     ObjectValue stored =
         complete.apply(cache.conversion().toStorage(ObjectVersion.withoutResourceVersion(object)));
     PendingWrites.Write write = newWrite(cache, key, stored);
+    if (write.stored().length() >= LARGE) {
+      ObjectValue fitting = ifLarge.apply(stored);
+      write = fitting.equals(stored) ? write : newWrite(cache, key, fitting);
+    }
     if (write.stored().length() > LARGEST_WITH_MANAGERS && !wasApplied(stored)) {
       write = newWrite(cache, key, stored.withoutAt("metadata", "managedFields"));
     }

@@ -8,7 +8,9 @@ import io.binnacle.kernel.trace.Latency;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.storage.Consistency;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
@@ -17,9 +19,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /// Reads, writes, lists and watches objects of any resource. Failures are [ApiException]s.
 ///
@@ -168,18 +172,24 @@ public final class ObjectStore implements AutoCloseable {
     /// @param related what is written in the same commit
     /// @param onStored gets the new version if this action is committed
     /// @param keptFields the top-level fields that stay as they are stored, and not as served
+    /// @param ifLarge see [ObjectStore#create]
     record Put(
         ObjectValue object,
         List<RelatedWrite> related,
         Consumer<ObjectVersion> onStored,
-        List<String> keptFields)
+        List<String> keptFields,
+        UnaryOperator<ObjectValue> ifLarge)
         implements UpdateAction {
-      public Put(ObjectValue object, List<RelatedWrite> related, Consumer<ObjectVersion> onStored) {
-        this(object, related, onStored, List.of());
+      public Put(
+          ObjectValue object,
+          List<RelatedWrite> related,
+          Consumer<ObjectVersion> onStored,
+          List<String> keptFields) {
+        this(object, related, onStored, keptFields, UnaryOperator.identity());
       }
 
       public Put(ObjectValue object) {
-        this(object, List.of(), _ -> {});
+        this(object, List.of(), _ -> {}, List.of());
       }
     }
 
@@ -209,12 +219,14 @@ public final class ObjectStore implements AutoCloseable {
   /// @throws ApiException 409 when the object exists already
   public ObjectVersion create(
       ResourceDefinition resource, ObjectKey key, ObjectValue object, Deadline deadline) {
-    return create(resource, key, object, List.of(), deadline)
+    return create(resource, key, object, List.of(), UnaryOperator.identity(), deadline)
         .orElseThrow(() -> new IllegalStateException("conflict without a related write"));
   }
 
   /// Creates an object and writes others in the same commit.
   ///
+  /// @param ifLarge gets an object that may be too large, in its storage version, and returns what
+  ///   to store instead or throws
   /// @return empty when nothing was written because one of the others was changed meanwhile; the
   ///   cache then has that change
   /// @throws ApiException 409 when there is an object of that key
@@ -223,8 +235,9 @@ public final class ObjectStore implements AutoCloseable {
       ObjectKey key,
       ObjectValue object,
       List<RelatedWrite> related,
+      UnaryOperator<ObjectValue> ifLarge,
       Deadline deadline) {
-    return writer.create(resource, key, object, related, deadline);
+    return writer.create(resource, key, object, related, ifLarge, deadline);
   }
 
   /// Returns the cache of a resource, once it is as new as the version requires.
@@ -422,13 +435,32 @@ public final class ObjectStore implements AutoCloseable {
   /// All objects of a resource at one revision.
   public ResourceSnapshot snapshot(
       ResourceDefinition resource, ListVersion version, Deadline deadline) {
+    return snapshot(resource, version, Optional.empty(), deadline);
+  }
+
+  /// @param fallback if an object cannot be converted, only this namespace is read, from the store
+  public ResourceSnapshot snapshot(
+      ResourceDefinition resource,
+      ListVersion version,
+      Optional<String> fallback,
+      Deadline deadline) {
     try {
-      ResourceCache objects = upToDateCache(resource, version, deadline);
-      return version instanceof ListVersion.Exact(long revision)
-          ? history.snapshotAt(resource, objects, revision, deadline)
-          : objects.snapshot(objects.appliedRevision());
-    } catch (ConversionQueue.Failure notConverted) {
-      throw notConverted.error();
+      try {
+        ResourceCache objects = upToDateCache(resource, version, deadline);
+        return version instanceof ListVersion.Exact(long revision)
+            ? history.snapshotAt(resource, objects, revision, deadline)
+            : objects.snapshot(objects.appliedRevision());
+      } catch (ConversionQueue.Failure notConverted) {
+        OptionalLong revision =
+            version instanceof ListVersion.Exact(long exact)
+                ? OptionalLong.of(exact)
+                : OptionalLong.empty();
+        return history.read(
+            resource,
+            cache.cacheOf(resource),
+            fallback.orElseThrow(notConverted::error),
+            new ReadOptions(Consistency.LINEARIZABLE, revision, deadline));
+      }
     } catch (StorageException e) {
       throw StorageErrors.translate(e);
     }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// The writes of [ObjectStore], whose methods document them: commits that depend on the stored
 /// revision, and what follows a conflict. Thread-safe; blocks.
@@ -70,8 +71,10 @@ final class ObjectStoreWriter {
       ObjectKey key,
       ObjectValue object,
       List<RelatedWrite> related,
+      UnaryOperator<ObjectValue> ifLarge,
       Deadline deadline) {
-    EncodedWrite encoded = committer.encode(resource, key, object, related);
+    EncodedWrite encoded =
+        committer.encode(resource, key, object, related, UnaryOperator.identity(), ifLarge);
     return switch (committer.commit(encoded, ABSENT, deadline)) {
       case CommitResult.Committed committed -> {
         reportWrite(resource.address(), committed.revision());
@@ -194,7 +197,7 @@ final class ObjectStoreWriter {
     if (stored.isEmpty() || UnreadableValue.reasonOf(stored.get().value()).isPresent()) {
       return true;
     }
-    Bytes rewritten = committer.encode(resource, object.key(), written, List.of()).write().stored();
+    Bytes rewritten = committer.encode(resource, object.key(), written).write().stored();
     return !JsonReader.readStored(rewritten.unsafeArray())
         .equals(JsonReader.readStored(stored.get().value().unsafeArray()));
   }
@@ -257,8 +260,8 @@ final class ObjectStoreWriter {
                 put.object(),
                 put.related(),
                 converted ->
-                    ObjectValues.copyMembers(
-                        converted, before.orElse(converted), put.keptFields()));
+                    ObjectValues.copyMembers(converted, before.orElse(converted), put.keptFields()),
+                put.ifLarge());
         if (before.isPresent()
             && before.get().equals(JsonReader.readStored(encoded.write().stored().unsafeArray()))
             && !wouldChange(

@@ -6,6 +6,7 @@ import io.binnacle.kernel.operation.DeleteOptions;
 import io.binnacle.kernel.operation.DeletionPlan;
 import io.binnacle.kernel.operation.DeletionStrategy;
 import io.binnacle.kernel.operation.Metadata;
+import io.binnacle.kernel.operation.PreconditionErrors;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.operation.WriteResult;
@@ -144,13 +145,13 @@ public final class ObjectDeleter {
       if (options.resourceVersion().isPresent()
           && plan instanceof DeletionPlan.Remove
           && !Metadata.finalizers(object).isEmpty()) {
-        // Upstream first stores the object without the finalizer, and then checks the version
-        // again.
-        target
-            .warnings()
-            .add(
-                "Kubernetes would return 409 Conflict: a deletion that removes the last finalizer"
-                    + " cannot have a resourceVersion precondition");
+        // Upstream has then replaced the precondition by an empty one.
+        throw PreconditionErrors.failed(
+            target.definition(),
+            target.key(),
+            "ResourceVersion",
+            "",
+            Metadata.text(object, "resourceVersion"));
       }
       return switch (plan) {
         case DeletionPlan.Remove(ObjectValue last) -> removal(current, last);

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Creates and updates objects of any kind. [#create] and [Attempts#attempt] do the steps of a
 /// write in kube-apiserver's order. Thread-safe.
@@ -41,8 +42,11 @@ public final class ObjectWriter {
   private final ObjectStore store;
   private final WriteSteps steps;
   private final KnownGoodObjects knownGood;
+  private final ObjectSizeLimit sizeLimit;
 
-  public ObjectWriter(ObjectStore store, WriteSteps steps, KnownGoodObjects knownGood) {
+  public ObjectWriter(
+      ObjectStore store, WriteSteps steps, KnownGoodObjects knownGood, ObjectSizeLimit sizeLimit) {
+    this.sizeLimit = sizeLimit;
     this.store = store;
     this.steps = steps;
     this.knownGood = knownGood;
@@ -69,10 +73,10 @@ public final class ObjectWriter {
           WriteRequest named = attempt.withName(Metadata.name(prepared));
           steps.validateCreate(named, prepared);
           steps.runValidatingAdmission(named, prepared);
-          Optional<WriteResult> result = commit(named, prepared);
+          Optional<WriteResult> result =
+              commit(named, prepared, large -> sizeLimit.fit(named, large));
           if (result.orElse(null) instanceof WriteResult.Stored(ObjectVersion version, boolean _)) {
             knownGood.recordCreated(target.resource(), version, named.result(prepared));
-            EtcdSizeWarning.check(named, version);
           }
           return result;
         });
@@ -94,7 +98,7 @@ public final class ObjectWriter {
                   .resource()
                   .normalize(target.strategy().allocate(object, Optional.empty(), write.context()));
           steps.validateRestored(write, allocated);
-          return commit(write, allocated);
+          return commit(write, allocated, UnaryOperator.identity());
         });
   }
 
@@ -125,7 +129,8 @@ public final class ObjectWriter {
   }
 
   /// @return empty when another object got an allocation first
-  private Optional<WriteResult> commit(WriteRequest write, ObjectValue validated) {
+  private Optional<WriteResult> commit(
+      WriteRequest write, ObjectValue validated, UnaryOperator<ObjectValue> ifLarge) {
     RequestTarget target = write.target();
     ObjectValue object = steps.afterStorageRoundTrip(write, validated);
     try {
@@ -142,6 +147,7 @@ public final class ObjectWriter {
               target.key(),
               write.embedded().withTexts(write.resource().storedForm(validated, object)),
               target.relatedWrites(Optional.empty(), Optional.of(object)),
+              ifLarge,
               target.request().deadline())
           .map(version -> new WriteResult.Stored(version, /* created= */ true));
     } catch (ApiException failed) {
@@ -339,8 +345,9 @@ public final class ObjectWriter {
           : new UpdateAction.Put(
               write.embedded().withTexts(storedForm),
               related,
-              version -> EtcdSizeWarning.check(write, version),
-              keptFields(write, object, stored));
+              _ -> {},
+              keptFields(write, object, stored),
+              large -> sizeLimit.fit(write, large));
     }
 
     /// Any request but an idle apply rewrites either the status or all other fields.

@@ -157,11 +157,10 @@ public final class WriteSteps {
     if (target.resource().goType().isEmpty()
         && !target.view().isWholeObject()
         && !ManagedFields.withoutEntries(applied).equals(ManagedFields.withoutEntries(live))) {
-      target
-          .warnings()
-          .add(
-              "Kubernetes would reject this request: server-side apply cannot change the scale of a"
-                  + " custom resource; use a merge patch or an update");
+      // Upstream converts the changed Scale with the converter of the custom resource.
+      throw ApiErrors.withoutReason(
+          "failed to convert new object (%s/%s; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1"
+              .formatted(target.key().namespace(), target.key().name()));
     }
     return applied;
   }

@@ -21,6 +21,7 @@ import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import io.binnacle.memory.MemoryBudget;
 import io.binnacle.memory.RequestMemory;
 import io.binnacle.spi.storage.StorageBackend;
@@ -68,6 +69,7 @@ class RequestMemoryTest extends EngineClient {
               _ -> {},
               (_, _) -> Optional.empty(),
               Set.of(),
+              ObjectSizeLimit.DEFAULT,
               Clock.systemUTC(),
               new Random(1))
           .dispatcher(Map.of());

@@ -25,6 +25,7 @@ import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.UpdateStrategy;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -61,6 +62,7 @@ class ResourceEngineTest extends EngineClient {
           _ -> {},
           (_, _) -> Optional.empty(),
           Set.of(),
+          ObjectSizeLimit.DEFAULT,
           Clock.systemUTC(),
           new Random(1));
 

@@ -27,12 +27,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -332,6 +334,12 @@ class ChangingResourcesTest {
     put(fixture, GADGETS, "ns/bad", "bad");
     fixture.store.serve(List.of(stored(GADGETS, conversion)));
     assertThat(failure(() -> list(fixture, GADGETS)).code()).isEqualTo(500);
+    Function<String, ResourceSnapshot> page =
+        namespace ->
+            fixture.store.snapshot(
+                GADGETS, new ListVersion.Latest(), Optional.of(namespace), Deadline.usual());
+    assertThat(page.apply("empty").in("empty")).isEmpty();
+    assertThat(failure(() -> page.apply("ns")).code()).isEqualTo(500);
     CustomResourcesFixture.delete(fixture, GADGETS, "ns/bad");
     eventually(
         () -> {

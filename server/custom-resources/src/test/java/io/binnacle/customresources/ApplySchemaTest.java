@@ -160,22 +160,22 @@ class ApplySchemaTest {
   }
 
   @Test
-  void anApplyThatChangesTheScaleWarnsThatKubernetesRejectsIt() {
+  void anApplyCannotChangeTheScale() {
     assertThat(apply("scaled", "me", "{size: 1}").code()).isEqualTo(201);
 
-    assertThat(warningsAfterApplyingScale(1)).isEmpty();
-    assertThat(warningsAfterApplyingScale(2)).hasSize(1);
-    assertThat(storedSpec("scaled").integer("size")).contains(2L);
+    assertThat(applyScale(1)).isEqualTo(200);
+    assertThat(applyScale(2)).isEqualTo(500);
+    assertThat(storedSpec("scaled").integer("size")).contains(1L);
   }
 
-  private List<String> warningsAfterApplyingScale(int replicas) {
-    definitions.engine.send(
-        "PATCH " + GADGETS + "/scaled/scale?fieldManager=scaler&force=true",
-        "{apiVersion: autoscaling/v1, kind: Scale, spec: {replicas: " + replicas + "}}",
-        "application/apply-patch+yaml");
-    return definitions.engine.warnings.texts().stream()
-        .filter(warning -> warning.startsWith("Kubernetes would reject this request"))
-        .toList();
+  private int applyScale(int replicas) {
+    return definitions
+        .engine
+        .send(
+            "PATCH " + GADGETS + "/scaled/scale?fieldManager=scaler&force=true",
+            "{apiVersion: autoscaling/v1, kind: Scale, spec: {replicas: " + replicas + "}}",
+            "application/apply-patch+yaml")
+        .code();
   }
 
   @Test

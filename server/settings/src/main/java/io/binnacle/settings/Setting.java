@@ -93,7 +93,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       flag(Topic.GENERAL, "unsupported-features", oneOf("ACTION", "fail", "warn").orElse("fail"))
           .help(
               "What to do if a version, feature gate or API cannot be honored: fail, or warn and"
-                  + " ignore it. The kube-apiserver of envtest defaults to warn.");
+                  + " ignore it. Under envtest, this includes kube-apiserver's flags.");
   public static final Setting<String> ADVERTISE_ADDRESS =
       common(Topic.NETWORKING, "advertise-address", ADDRESS)
           .help(
@@ -282,6 +282,12 @@ public final class Setting<T> implements Comparable<Setting<?>> {
           .help(
               "Kubeconfig context or named cluster to connect to. Defaults to the current"
                   + " context.");
+  public static final Setting<Long> MAX_OBJECT_SIZE =
+      flag(Topic.GENERAL, "max-object-size", BYTES.orElse("1536Ki"))
+          .checking(bytes -> bytes >= 3 << 19 && bytes <= 8 << 20, "must be between 1536Ki and 8Mi")
+          .help(
+              "Size of the largest object, like etcd's --max-request-bytes. Larger objects that are"
+                  + " already stored can be read, shrunk and deleted.");
   public static final Setting<Long> STORAGE_QUOTA =
       flag(Topic.GENERAL, "storage-quota", BYTES)
           .help(

@@ -1,8 +1,12 @@
 package io.binnacle.apis.apiextensions;
 
+import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.strategy.KindTraits;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.kernel.strategy.WriteContext;
+import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -16,7 +20,7 @@ import java.util.function.Consumer;
 record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
   /// The fields of a version that upstream holds only once if all versions have the same value.
   private static final List<String> SHARED_FIELDS =
-      List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields");
+      List.of("schema", "subresources", "additionalPrinterColumns");
 
   /// Drops a conversion webhook without any settings, which upstream's internal version cannot
   /// hold.
@@ -36,16 +40,27 @@ record CustomResourceDefinitionStrategy(KindTraits traits) implements Strategy {
   @Override
   public ObjectValue afterMutation(
       ObjectValue mutated, ObjectValue before, Consumer<String> warnings) {
+    List<FieldError> errors = new ArrayList<>();
     for (String field : SHARED_FIELDS) {
       List<Optional<Value>> earlier = valuesInVersions(before, field);
+      // Upstream keeps the shared value next to those that now differ.
       if (earlier.size() == 1
           && earlier.getFirst().isPresent()
           && valuesInVersions(mutated, field).size() > 1) {
-        warnings.accept(
-            "Kubernetes would reject this request: all versions had the same "
-                + field
-                + " before mutating admission, and now differ");
+        boolean isSchema = field.equals("schema");
+        errors.add(
+            FieldError.forbidden(
+                isSchema ? "spec.validation" : "spec." + field,
+                "top-level and per-version "
+                    + (isSchema ? "schemas" : field)
+                    + " are mutually exclusive"));
       }
+    }
+    if (!errors.isEmpty()) {
+      throw ApiErrors.invalid(
+          new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition"),
+          Metadata.name(mutated),
+          errors);
     }
     return hasVersions(mutated) || !hasVersions(before)
         ? mutated

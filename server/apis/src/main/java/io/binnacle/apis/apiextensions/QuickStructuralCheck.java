@@ -60,7 +60,9 @@ final class QuickStructuralCheck {
         case "anyOf" -> usual = value.equals(StructuralRules.INT_OR_STRING_ANY_OF);
         case "pattern" ->
             usual =
-                value instanceof TextValue(String pattern) && GoPattern.error(pattern).isEmpty();
+                value instanceof TextValue(String pattern)
+                    && GoPattern.error(pattern).isEmpty()
+                    && GoPattern.scriptOfSeveralWords(pattern).isEmpty();
         default -> usual = isUnrestricted(schema.nameAt(i));
       }
     }

@@ -1,6 +1,5 @@
 package io.binnacle.apis.apiextensions;
 
-import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.schema.StringFormats;
 import io.binnacle.apimachinery.validation.ValidatedField;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Warns of unknown formats in the schemas of CustomResourceDefinitions. Values are not validated
-/// against such formats. Also warns of patterns that only Binnacle compiles. Pure.
+/// against such formats. Pure.
 final class SchemaFormatWarnings implements KindWarnings {
   /// Keywords whose value is one schema. The keywords in `SCHEMA_LIST` have a list of schemas, the
   /// keywords in `SCHEMA_MAP` a map of schemas.
@@ -61,15 +60,6 @@ final class SchemaFormatWarnings implements KindWarnings {
         && (VersionChange.FORMATS_BY_TYPE.isIn(version) || type.equals("string"))
         && !StringFormats.isRecognized(version, type, format)) {
       found.add("unrecognized format \"" + format + "\"");
-    }
-    if (VersionChange.ONE_WORD_SCRIPTS.isIn(version)) {
-      schema
-          .text("pattern")
-          .flatMap(GoPattern::scriptOfSeveralWords)
-          .ifPresent(
-              script ->
-                  found.add(
-                      "Kubernetes would reject this request: a pattern cannot use " + script));
     }
     SINGLE_SCHEMA.forEach(
         member -> collect(version, schema.get(member).orElse(NullValue.NULL), found));

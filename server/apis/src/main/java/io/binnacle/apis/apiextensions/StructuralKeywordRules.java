@@ -6,6 +6,7 @@ import static io.binnacle.apis.apiextensions.StructuralRules.PRESERVE;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apimachinery.regex.GoPattern;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.apiextensions.SchemaSite.Role;
 import io.binnacle.apis.validation.GoStruct;
 import java.util.List;
@@ -89,6 +90,15 @@ final class StructuralKeywordRules {
     }
     ValidatedField pattern = site.schema().field("pattern");
     GoPattern.error(pattern.text())
+        .or(
+            () ->
+                GoPattern.scriptOfSeveralWords(pattern.text())
+                    .filter(_ -> VersionChange.ONE_WORD_SCRIPTS.isIn(pattern.features()))
+                    .map(
+                        script ->
+                            "error parsing regexp: invalid character class range: `"
+                                + script
+                                + "`"))
         .map(error -> "must be a valid regular expression, but isn't: " + error)
         .ifPresent(pattern::reportInvalid);
     site.counterpart()

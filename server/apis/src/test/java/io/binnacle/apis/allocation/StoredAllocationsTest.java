@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,7 +161,14 @@ class StoredAllocationsTest {
     List<RelatedWrite> wanted = allocations.changes(web, Set.of(), Set.of(allocation), 0);
     allocations.create(allocation, new ObjectKey("orders", "quicker"));
 
-    assertThat(engine.store.create(SERVICE, web, ObjectValue.empty(), wanted, Deadline.usual()))
+    assertThat(
+            engine.store.create(
+                SERVICE,
+                web,
+                ObjectValue.empty(),
+                wanted,
+                UnaryOperator.identity(),
+                Deadline.usual()))
         .isEmpty();
     assertThat(engine.store.get(SERVICE, web, "", Deadline.usual())).isEqualTo(Optional.empty());
     assertThat(allocations.isAllocated(allocation, Freshness.CACHED)).as("at hand by now").isTrue();

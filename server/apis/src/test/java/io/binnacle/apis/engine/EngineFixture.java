@@ -33,6 +33,7 @@ import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.write.AdmissionControl;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.Meters;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -107,6 +108,7 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
                     _ -> {},
                     (_, _) -> Optional.empty(),
                     EngineOptions.of(kubernetes.features()),
+                    ObjectSizeLimit.DEFAULT,
                     clock,
                     random),
                 List.of(IpFamily.IPV4),

@@ -186,7 +186,6 @@ class KnownGoodObjectsTest {
           EngineFixture.CATALOG.find(crds).orElseThrow(),
           new ObjectKey("", "deep"),
           crd,
-          List.of(),
           Deadline.usual());
 
       Answer deleted =

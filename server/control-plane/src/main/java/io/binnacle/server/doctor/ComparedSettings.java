@@ -102,6 +102,7 @@ final class ComparedSettings {
     putAll(SharedSettings.DISABLED_APIS, NonDefaultFeatures.disabledApis(features));
     put("--service-cluster-ip-range", options.serviceClusterIpRange());
     put("--service-node-port-range", options.resources().nodePorts().toString());
+    put("--max-object-size", Long.toString(options.resources().sizeLimit().bytes()));
     put("--event-ttl", options.resources().eventTtl().toSeconds() + "s");
     put("--service-account-issuer", String.join(",", options.tokens().issuers()));
     putAll("--api-audiences", options.tokens().audiences());

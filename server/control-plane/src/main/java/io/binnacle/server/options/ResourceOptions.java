@@ -3,6 +3,7 @@ package io.binnacle.server.options;
 import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.apis.core.event.EventKind;
 import io.binnacle.kernel.plugin.ExtensionChoice;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,10 +17,15 @@ public record ResourceOptions(
     NodePortRange nodePorts,
     Duration eventTtl,
     boolean reconcilesEndpoints,
+    ObjectSizeLimit sizeLimit,
     List<ExtensionChoice> apis) {
   public static final ResourceOptions DEFAULTS =
       new ResourceOptions(
-          NodePortRange.DEFAULT, EventKind.DEFAULT_TTL, /* reconcilesEndpoints= */ true, List.of());
+          NodePortRange.DEFAULT,
+          EventKind.DEFAULT_TTL,
+          /* reconcilesEndpoints= */ true,
+          ObjectSizeLimit.DEFAULT,
+          List.of());
 
   public ResourceOptions {
     apis = List.copyOf(apis);

@@ -196,6 +196,7 @@ public final class StoreLoader {
         request -> DispatcherAdapters.requireCreatePermission(authorization, request),
         (request, verb) -> DispatcherAdapters.refusal(authorization, request, verb),
         EngineOptions.of(options.features()),
+        options.resources().sizeLimit(),
         runtime.clock(),
         runtime.random());
   }

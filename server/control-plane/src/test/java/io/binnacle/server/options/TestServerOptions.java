@@ -73,6 +73,7 @@ public final class TestServerOptions {
         usual.nodePorts(),
         usual.eventTtl(),
         usual.reconcilesEndpoints(),
+        usual.sizeLimit(),
         controllers.includes(ControllerOptions.HOLLOW_METRICS)
             ? List.of(ExtensionChoice.of(ExtensionPoint.APIS, "hollow-metrics", "a test"))
             : List.of());

@@ -5,6 +5,7 @@ import io.binnacle.apis.allocation.NodePortRange;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.kernel.write.ObjectSizeLimit;
 import io.binnacle.server.options.ResourceOptions;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.NameList;
@@ -24,6 +25,7 @@ final class ResourceSettings {
         // kube-apiserver drops fractions of a second too.
         configuration.get(Setting.EVENT_TTL).truncatedTo(ChronoUnit.SECONDS),
         configuration.get(Setting.ENDPOINT_RECONCILER_TYPE).equals("lease"),
+        new ObjectSizeLimit(configuration.get(Setting.MAX_OBJECT_SIZE)),
         apis(configuration, installedApis));
   }
 
