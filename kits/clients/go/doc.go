@@ -11,7 +11,7 @@
 //	}
 //
 // [New] creates a control plane, a [Template] copies a prepared one, and [Attach] controls one that
-// envtest has started. [Guard] keeps all tests away from the user's real cluster.
+// envtest has started. Importing the package hides the user's real cluster; see [Guard].
 //
 // # The host
 //

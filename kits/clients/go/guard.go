@@ -4,17 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 )
 
-// guardKubeconfig selects a context that does not exist, whose name is then in the clients' errors.
-// With an empty file, kubectl would connect to localhost:8080.
-const guardKubeconfig = `apiVersion: v1
-kind: Config
-current-context: hidden by binnacletest.Guard; use the Kubeconfig of the test's control plane
-`
+// hiddenKubeconfig cannot be opened, so clients fail with this path in their error. If it were only
+// missing, kubectl would connect to localhost:8080.
+const hiddenKubeconfig = os.DevNull + "/hidden by binnacletest.Guard; use the Kubeconfig of the test's control plane, " +
+	"or set BINNACLE_GUARD=false"
 
 // The same variables as in "binnacle with-cluster": those that clients prefer to a kubeconfig, and
 // those that name one.
@@ -25,42 +22,46 @@ var (
 	kubeconfigVariables = []string{"KUBECONFIG", "KUBE_CONFIG_PATH", "K8S_AUTH_KUBECONFIG", "BINNACLE_KUBECONFIG"}
 )
 
-// Guard runs the tests with the user's kubeconfig and a Pod's service account hidden, and returns
-// their exit code. Clients with the default configuration, such as that of ctrl.GetConfig, and
-// programs such as kubectl then fail instead of reaching a real cluster.
+// This runs before any package that imports this one can create a client.
+func init() {
+	// "binnacle with-cluster" and "binnacle envtest" have already chosen what the tests may use.
+	kubeconfig := os.Getenv("KUBECONFIG")
+	isWrapped := kubeconfig != "" && kubeconfig == os.Getenv("BINNACLE_KUBECONFIG") && os.Getenv("BINNACLE_CONTROL_URL") != ""
+	if !isWrapped {
+		hideClusters()
+	}
+}
+
+// Guard runs the tests with every default cluster hidden, and returns their exit code.
+//
+// Importing this package already hides the user's kubeconfig and a Pod's service account, unless
+// BINNACLE_GUARD is false. Guard also hides the cluster of "binnacle with-cluster", so that a client
+// with the default configuration, such as that of ctrl.GetConfig, fails there too.
 //
 //	func TestMain(m *testing.M) {
 //		os.Exit(binnacletest.Guard(m))
 //	}
 //
-// It changes the environment of the process for good. It does not cover configuration that a
-// package loads when it is initialized, or from an explicit path such as ~/.kube/config.
+// Neither covers an explicit path such as ~/.kube/config.
 func Guard(m interface{ Run() int }) int {
-	directory, err := os.MkdirTemp("", "binnacletest-guard-")
-	if err == nil {
-		defer os.RemoveAll(directory)
-		err = hideClusters(directory)
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "binnacletest: cannot hide the kubeconfig:", err)
-		return 1
-	}
+	hideClusters()
 	return m.Run()
 }
 
-func hideClusters(directory string) error {
-	kubeconfig, err := filepath.Abs(filepath.Join(directory, "kubeconfig"))
-	if err != nil {
-		return err
+func hideClusters() {
+	if os.Getenv("BINNACLE_GUARD") == "false" {
+		return
 	}
-	err = os.WriteFile(kubeconfig, []byte(guardKubeconfig), 0o600)
+	var err error
 	for _, variable := range os.Environ() {
 		if name, _, _ := strings.Cut(variable, "="); otherCluster.MatchString(name) {
 			err = errors.Join(err, os.Unsetenv(name))
 		}
 	}
 	for _, name := range kubeconfigVariables {
-		err = errors.Join(err, os.Setenv(name, kubeconfig))
+		err = errors.Join(err, os.Setenv(name, hiddenKubeconfig))
 	}
-	return err
+	if err != nil {
+		panic(fmt.Errorf("binnacletest: cannot hide the kubeconfig: %w", err))
+	}
 }

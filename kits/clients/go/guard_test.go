@@ -12,6 +12,10 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	if os.Getenv("PRINT_KUBECONFIG") != "" {
+		fmt.Print(os.Getenv("KUBECONFIG"))
+		return
+	}
 	os.Exit(Guard(m))
 }
 
@@ -50,7 +54,14 @@ clusters: [{name: real, cluster: {server: %q}}]`, cluster.URL))
 	if code != 7 || requests.Load() != 0 || os.Getenv("KUBERNETES_MASTER") != "" {
 		t.Errorf("got the code %d and %d requests, with KUBERNETES_MASTER=%s", code, requests.Load(), os.Getenv("KUBERNETES_MASTER"))
 	}
-	if _, err := os.Stat(os.Getenv("KUBECONFIG")); !os.IsNotExist(err) {
-		t.Errorf("the kubeconfig is left: %v", err)
+}
+
+func TestTheImportHidesTheUsersCluster(t *testing.T) {
+	for variable, want := range map[string]string{"BINNACLE_GUARD=": hiddenKubeconfig, "BINNACLE_GUARD=false": "real"} {
+		child := exec.Command(os.Args[0])
+		child.Env = []string{"KUBECONFIG=real", "PRINT_KUBECONFIG=1", variable}
+		if got, err := child.Output(); string(got) != want {
+			t.Errorf("with %s, KUBECONFIG is %q: %v", variable, got, err)
+		}
 	}
 }

@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from kubernetes import client, config, watch
 
-from pytest_binnacle import BinnacleError, BuiltInFaultWarning, ControlPlane, UnmatchedFaultWarning
+from pytest_binnacle import BinnacleError, BuiltInFaultWarning, ControlPlane
 
 SETTINGS = "/api/v1/namespaces/default/configmaps/settings"
 
@@ -173,9 +173,9 @@ spec:
         control_plane.close()
 
 
-def test_closing_warns_of_unmatched_rules_in_forks_too(control_plane: ControlPlane) -> None:
+def test_closing_fails_for_unmatched_rules_in_forks_too(control_plane: ControlPlane) -> None:
     control_plane.fork().when("delete", "secrets").refuse(409)
-    with pytest.warns(UnmatchedFaultWarning, match="secrets"):
+    with pytest.raises(BinnacleError, match=r"(?s)secrets.*binnacle_allow_unmatched_rules"):
         control_plane.close()
 
 

@@ -33,6 +33,7 @@ def real_cluster(
 
 
 def test_kr8s_uses_the_cluster_of_the_current_test(pytester: pytest.Pytester, real_cluster: ControlPlane) -> None:
+    pytester.makeini("[pytest]\nbinnacle_guard = false")
     pytester.makepyfile(f"""{IMPORTS}
     def test_before():
         list(kr8s.get("namespaces"))
@@ -47,7 +48,6 @@ def test_kr8s_uses_the_cluster_of_the_current_test(pytester: pytest.Pytester, re
 
 @pytest.mark.parametrize("workers", ["-n0", "-n1"])
 def test_the_guard_hides_the_real_cluster(pytester: pytest.Pytester, real_cluster: ControlPlane, workers: str) -> None:
-    pytester.makeini("[pytest]\nbinnacle_guard = true")
     pytester.makeconftest("""
         import pytest
         from kubernetes import client, config
@@ -75,3 +75,29 @@ def test_the_guard_hides_the_real_cluster(pytester: pytest.Pytester, real_cluste
     """)
     pytester.runpytest_subprocess(workers).assert_outcomes(passed=4)
     assert "kubernetes-admin" not in real_cluster.report()
+
+
+def test_the_cluster_of_with_cluster_is_not_hidden(
+    pytester: pytest.Pytester, real_cluster: ControlPlane, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("KUBECONFIG", str(real_cluster.kubeconfig_path))
+    pytester.makepyfile(f"""{IMPORTS}
+    def test_without_the_fixture():
+        assert kr8s.api().auth.server == {real_cluster.server!r}
+    """)
+    pytester.runpytest_subprocess().assert_outcomes(passed=1)
+
+
+@pytest.mark.usefixtures("real_cluster")
+@pytest.mark.parametrize(("allowed", "errors"), [("false", 1), ("true", 0)])
+def test_an_unmatched_rule_fails_a_test_that_would_pass(pytester: pytest.Pytester, allowed: str, errors: int) -> None:
+    pytester.makeini(f"[pytest]\nbinnacle_allow_unmatched_rules = {allowed}")
+    pytester.makepyfile("""
+        import pytest
+
+        @pytest.mark.parametrize("end", [str, pytest.skip, pytest.fail])
+        def test_misses(control_plane, end):
+            control_plane.when("delete", "secrets").refuse(409)
+            end("early")
+    """)
+    pytester.runpytest_subprocess().assert_outcomes(passed=1, skipped=1, failed=1, errors=errors)

@@ -56,6 +56,7 @@ def test_workers_share_one_host_and_report_failures(pytester: pytest.Pytester, l
             assert False
 
         def test_warns(control_plane):
+            control_plane.allows_unmatched_rules = True
             control_plane.when("delete", "secrets").refuse(409)
     """)
     result = pytester.runpytest_subprocess("-n2", "--dist=each", "--tb=short")

@@ -120,6 +120,8 @@ class ControlPlane:
     """The administrator's kubeconfig."""
     kubeconfig_path: Path
     """A file with `kubeconfig`, which exists until the control plane is closed."""
+    allows_unmatched_rules: bool = False
+    """Whether `close` only warns of a fault rule that no request matched. Also applies to forks."""
 
     def __init__(self, host: Host, description: Mapping[str, str], temporary_directory: Path) -> None:
         self._host = host
@@ -139,6 +141,7 @@ class ControlPlane:
         With `history`, its objects keep their earlier changes.
         """
         fork = ControlPlane(self._host, self._request("POST", "forks", {"history": history}), self._directory)
+        fork.allows_unmatched_rules = self.allows_unmatched_rules
         self._forks = [*self._open_forks(), fork]
         return fork
 
@@ -253,7 +256,7 @@ class ControlPlane:
         return program
 
     def close(self) -> None:
-        """Deletes the control plane and its forks, and warns of fault rules that missed. Can be called again."""
+        """Deletes the control plane and its forks, and fails if a fault rule missed. Can be called again."""
         if self._closed:
             return
         self._closed = True
@@ -261,6 +264,7 @@ class ControlPlane:
             cleanup.callback(shutil.rmtree, self._directory, ignore_errors=True)
             cleanup.callback(self._host.request, "DELETE", self._path)
             for fork in self._forks:
+                fork.allows_unmatched_rules |= self.allows_unmatched_rules
                 cleanup.callback(fork.close)
             for program in self._programs:
                 cleanup.callback(program.stop)
@@ -268,13 +272,21 @@ class ControlPlane:
             for rule in report["matchedFaults"]:
                 if rule["warning"]:
                     warnings.warn(rule["warning"], BuiltInFaultWarning, stacklevel=1)
-            for rule in report["unmatchedFaults"]:
-                warnings.warn(f"no request matched the fault rule {rule}", UnmatchedFaultWarning, stacklevel=1)
+            if unmatched := "\nor the rule ".join(report["unmatchedFaults"]):
+                message = f"no request matched the fault rule {unmatched}"
+                if not self.allows_unmatched_rules:
+                    raise BinnacleError(
+                        f"{message}\nTo allow that, call matched() on the rule, "
+                        "or set binnacle_allow_unmatched_rules = true in pytest.ini."
+                    )
+                warnings.warn(message, UnmatchedFaultWarning, stacklevel=1)
 
     def __enter__(self) -> "ControlPlane":
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, error_type: object, *_: object) -> None:
+        # A block that has failed may not have reached its requests.
+        self.allows_unmatched_rules |= error_type is not None
         self.close()
 
     def __repr__(self) -> str:

@@ -19,7 +19,7 @@ _STATUS = {
     "reason": "Forbidden",
     "code": 403,
     "message": "binnacle_guard blocked this request, which could have reached a real cluster. "
-    "Create the client in a test or a fixture that requests control_plane.",
+    "Create the client in a test or a fixture that requests control_plane, or set binnacle_guard = false.",
 }
 
 

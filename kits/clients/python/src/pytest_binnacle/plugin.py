@@ -74,7 +74,8 @@ class _Parents:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini("binnacle_guard", "Hide the real kubeconfig for the whole run", type="bool", default=False)
+    parser.addini("binnacle_guard", "Hide the real kubeconfig for the whole run", type="bool", default=None)
+    parser.addini("binnacle_allow_unmatched_rules", "Only warn of unmatched fault rules", type="bool", default=False)
     parser.addini("binnacle_flags", "Flags of `binnacle dev` for each control plane", type="args")
     parser.addini(
         "binnacle_manifests", "Files, directories or kustomizations to load into each control plane", type="paths"
@@ -87,14 +88,23 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     _start_guard(early_config)
 
 
+def _wants_guard(config: pytest.Config) -> bool:
+    if isinstance(chosen := config.getini("binnacle_guard"), bool):
+        return chosen
+    # `binnacle with-cluster` has hidden the real cluster, and the tests may use its own.
+    kubeconfig = os.environ.get("KUBECONFIG")
+    is_wrapped = bool(kubeconfig and os.environ.get("BINNACLE_CONTROL_URL"))
+    return not (is_wrapped and kubeconfig == os.environ.get("BINNACLE_KUBECONFIG"))
+
+
 def _start_guard(config: pytest.Config) -> None:
-    if config.getini("binnacle_guard") and _GUARD not in config.stash:
+    if _wants_guard(config) and _GUARD not in config.stash:
         stack = config.stash[_GUARD] = ExitStack()
         config.add_cleanup(stack.close)
         try:
             stack.enter_context(guard())
         except pytest.fail.Exception as unsafe:
-            raise pytest.UsageError(f"binnacle_guard: {unsafe}") from None
+            raise pytest.UsageError(f"{unsafe}; to run without the guard, set binnacle_guard = false") from None
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -149,6 +159,7 @@ def control_plane(
         plane = _binnacle_parents.fork(_Settings.of(request.node))
     except BinnacleError as error:
         raise pytest.fail.Exception(f"cannot create the control plane: {error}", pytrace=False) from None
+    plane.allows_unmatched_rules = request.config.getini("binnacle_allow_unmatched_rules")
     # Not the fixture `monkeypatch`, which the test could undo.
     with plane, analyze_if_wanted(plane), pytest.MonkeyPatch.context() as patch:
         make_default(plane.kubeconfig_path, patch)
@@ -160,6 +171,9 @@ def control_plane(
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     report = yield
+    if not report.passed and _CONTROL_PLANE in item.stash:
+        # A test that has failed or was skipped may not have reached its requests.
+        item.stash[_CONTROL_PLANE][0].allows_unmatched_rules = True
     if report.failed and _CONTROL_PLANE in item.stash:
         report.sections.append(("Binnacle requests and events", _failure_report(*item.stash[_CONTROL_PLANE])))
         if os.environ.get("BINNACLE_KEEP_FAILED") in ("1", "true"):

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -177,16 +178,18 @@ class EnvtestCommandIT {
 
   @Test
   void eachIgnoredFlagIsReportedOnce() throws Exception {
-    // Without an etcd, kube-apiserver fails after it has read its flags.
+    // With this key file, kube-apiserver fails after it has read its flags.
     String script =
         """
+        "$KUBEBUILDER_ASSETS/etcd" --listen-client-urls=http://$0 2>/dev/null &
         for gate in A A B; do
-          "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --feature-gates=$gate=true 2>/dev/null
+          "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --feature-gates=$gate=true \\
+            --unsupported-features=warn --service-account-key-file=missing 2>/dev/null
         done
-        "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --emulated-version=1.20 \\
-          --unsupported-features=fail 2>/dev/null
+        "$KUBEBUILDER_ASSETS/kube-apiserver" --etcd-servers=$0 --emulated-version=1.20 2>/dev/null
         """;
     assertThat(warnings("sh", "-c", script, "127.0.0.1:" + ReservedPorts.next()))
+        .filteredOn(line -> !line.contains("missing"))
         .satisfiesExactly(
             line ->
                 assertThat(line).contains("kube-apiserver --feature-gates=A=true has no effect"),
@@ -198,8 +201,7 @@ class EnvtestCommandIT {
   @Test
   void controlPlanesOfOneHostServeDifferentVersions() throws Exception {
     String rules = "/apis/resource.k8s.io/v1/devicetaintrules";
-    Program newer =
-        apiServer(directory, etcd(), "--emulated-version=1.37", "--feature-gates=A=true");
+    Program newer = apiServer(directory, etcd(), "--emulated-version=1.37");
     Program usual = apiServer(directory, etcd());
 
     assertThat(status(newer.awaitHealthy("/readyz").url() + rules)).isEqualTo(200);
@@ -272,6 +274,16 @@ class EnvtestCommandIT {
         .singleElement()
         .asString()
         .contains("started no control plane", "DownloadBinaryAssets");
+  }
+
+  @Test
+  void theUsersClusterIsHiddenUnlessTheFlagAllowsIt() throws Exception {
+    ProcessBuilder builder =
+        envtest(directory, "sh", "-c", "test $KUBECONFIG = real || test -n \"$KUBERNETES_MASTER\"");
+    builder.environment().putAll(Map.of("KUBECONFIG", "real", "KUBERNETES_MASTER", "real"));
+    assertThat(exitStatus(builder.start())).isOne();
+    builder.command().add(builder.command().indexOf("--"), "--allow-existing-cluster");
+    assertThat(exitStatus(builder.start())).isZero();
   }
 
   private List<String> warnings(String... command) throws Exception {

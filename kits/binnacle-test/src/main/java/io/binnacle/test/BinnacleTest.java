@@ -53,6 +53,6 @@ public @interface BinnacleTest {
 
   /// Whether a test fails if no request has matched one of its [fault rules][ControlPlane#when].
   /// Otherwise it prints a warning. The JUnit configuration parameter
-  /// `binnacle.test.failOnUnmatchedRules=true` enables this for all tests.
-  boolean failOnUnmatchedRules() default false;
+  /// `binnacle.test.failOnUnmatchedRules=false` disables this for all tests.
+  boolean failOnUnmatchedRules() default true;
 }

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,16 +38,29 @@ public final class ControlPlane implements AutoCloseable {
 
   private final Queue<LocalProgram> programs = new ConcurrentLinkedQueue<>();
 
+  private final AtomicBoolean holdsGuard = new AtomicBoolean();
+
   private ControlPlane(EmbeddedControlPlane server) {
     this.server = server;
   }
 
-  /// Starts a control plane and returns when it is ready.
+  /// Starts a control plane and returns when it is ready. Until it is closed, a fabric8 client with
+  /// the default configuration cannot reach the user's cluster, unless the system property
+  /// `binnacle.test.guardDefaultClient` is `false`.
   ///
   /// @param flags of `binnacle dev`, for example `--controllers=garbage-collector-controller`; no
   ///   controller runs by default
   public static ControlPlane start(String... flags) {
-    return new ControlPlane(ProviderLoader.provider().start(List.of(flags)));
+    ControlPlane started = startUnguarded(List.of(flags));
+    if (!System.getProperty("binnacle.test.guardDefaultClient", "").equals("false")) {
+      DefaultClientGuard.acquire();
+      started.holdsGuard.set(true);
+    }
+    return started;
+  }
+
+  static ControlPlane startUnguarded(List<String> flags) {
+    return new ControlPlane(ProviderLoader.provider().start(flags));
   }
 
   /// Starts a control plane with the same objects, definitions and flags, in a few milliseconds.
@@ -294,22 +308,28 @@ public final class ControlPlane implements AutoCloseable {
   }
 
   /// Stops the control plane. No thread, port or file is left. Prints a warning to standard error
-  /// if there are [#unmatchedRules], or rules that matched only built-in controllers.
+  /// if a rule matched only built-in controllers.
+  ///
+  /// @throws AssertionError after the stop, if there are [#unmatchedRules]
   @Override
   public void close() {
     try {
-      FaultRuleChecks.warn(this);
+      FaultRuleChecks.check(this);
     } finally {
       stop();
     }
   }
 
-  /// Stops the control plane without a warning.
+  /// Stops the control plane without checking its rules.
   void stop() {
     rules.clear();
     try (server) {
       programs.forEach(LocalProgram::discard);
       programs.clear();
+    } finally {
+      if (holdsGuard.getAndSet(false)) {
+        DefaultClientGuard.release();
+      }
     }
   }
 }

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Reports the fault rules of a test that matched no request, or only built-in controllers.
 final class FaultRuleChecks {
-  /// The JUnit configuration parameter that makes unmatched rules a failure in all tests.
+  /// The JUnit configuration parameter or system property that lets all tests have unmatched rules.
   private static final String FAIL = "binnacle.test.failOnUnmatchedRules";
 
   private FaultRuleChecks() {}
 
-  /// Prints a warning, or fails if the test asks for that.
+  /// Fails, or prints a warning if the test asks for that.
   ///
   /// @param owner the test or class at whose end the control plane is closed
   static void check(ControlPlane controlPlane, ExtensionContext owner) {
@@ -23,18 +23,28 @@ final class FaultRuleChecks {
     }
     boolean fails =
         TestSettings.of(owner).annotation().failOnUnmatchedRules()
-            || owner.getConfigurationParameter(FAIL, Boolean::parseBoolean).orElse(false);
+            && !owner.getConfigurationParameter(FAIL).orElse("").equals("false");
     // A test that has failed or was skipped may not have reached its requests.
     if (fails && owner.getExecutionException().isEmpty()) {
-      throw new AssertionError(message.get());
+      throw new AssertionError(
+          message.get()
+              + "\nTo allow that, call matched() on the rule, or set @BinnacleTest(failOnUnmatchedRules = false).");
     }
     warn(source, message.get());
   }
 
-  /// Prints a warning if there are such rules.
-  static void warn(ControlPlane controlPlane) {
+  /// Checks a control plane that the test has started itself.
+  static void check(ControlPlane controlPlane) {
     controlPlane.ruleWarnings().forEach(warning -> warn("ControlPlane", warning));
-    message(controlPlane.unmatchedRules()).ifPresent(message -> warn("ControlPlane", message));
+    Optional<String> message = message(controlPlane.unmatchedRules());
+    if (message.isPresent() && !System.getProperty(FAIL, "").equals("false")) {
+      throw new AssertionError(
+          message.get()
+              + "\nTo allow that, call matched() on the rule, or set -D"
+              + FAIL
+              + "=false.");
+    }
+    message.ifPresent(text -> warn("ControlPlane", text));
   }
 
   static String nameOf(ExtensionContext owner) {

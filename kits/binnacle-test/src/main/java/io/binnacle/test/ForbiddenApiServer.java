@@ -19,7 +19,8 @@ final class ForbiddenApiServer implements AutoCloseable {
       {"apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "Forbidden", \
       "code": 403, "message": "@BinnacleTest blocked this request because the client uses the \
       default configuration, which could point to a real cluster. Use the KubernetesClient \
-      parameter of the test, or set @BinnacleTest(guardDefaultClient = false)"}
+      parameter of the test, or set @BinnacleTest(guardDefaultClient = false); for \
+      ControlPlane.start, set -Dbinnacle.test.guardDefaultClient=false"}
       """;
 
   private final HttpServer server;

@@ -93,7 +93,7 @@ final class WarmControlPlanes {
           return;
         }
         if (content.manifests().isEmpty()) {
-          started = Optional.of(ControlPlane.start(content.flags().toArray(String[]::new)));
+          started = Optional.of(ControlPlane.startUnguarded(content.flags()));
           return;
         }
         ControlPlane plain = INSTANCE.fork(new Content(content.flags(), List.of()));

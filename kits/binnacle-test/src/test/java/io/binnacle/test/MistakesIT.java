@@ -10,6 +10,7 @@ import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.testing.Tier;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,7 +128,7 @@ class MistakesIT {
     }
   }
 
-  @BinnacleTest(shared = true, failOnUnmatchedRules = true)
+  @BinnacleTest(shared = true)
   static class WrongVerb {
     @Test
     void test(ControlPlane plane) {
@@ -136,9 +137,26 @@ class MistakesIT {
   }
 
   @Test
-  void anUnmatchedRuleFailsOnlyOnRequest() {
-    assertThat(JUnitRun.of(Map.of(), LateWatchRule.class).getTestsSucceededCount()).isOne();
-    assertThat(failure(Map.of("binnacle.test.failOnUnmatchedRules", "true"), LateWatchRule.class))
+  void aControlPlaneWithoutJUnitIsGuardedAndChecksItsRules() {
+    assertThatThrownBy(
+            () -> {
+              try (ControlPlane plane = ControlPlane.start();
+                  KubernetesClient stray = new KubernetesClientBuilder().build()) {
+                assertThatThrownBy(stray.namespaces()::list)
+                    .hasMessageContaining("guardDefaultClient=false");
+                plane.when("patch", "configmaps").refuse(409);
+              }
+            })
+        .hasMessageContainingAll("no request matched the fault rule", "failOnUnmatchedRules=false");
+  }
+
+  @Test
+  void anUnmatchedRuleFailsByDefault() {
+    assertThat(
+            JUnitRun.of(Map.of("binnacle.test.failOnUnmatchedRules", "false"), LateWatchRule.class)
+                .getTestsSucceededCount())
+        .isOne();
+    assertThat(failure(Map.of(), LateWatchRule.class))
         .hasMessageContaining("the watch was already open");
     assertThat(failure(Map.of(), WrongVerb.class))
         .hasMessageStartingWith("no request matched the fault rule \"patch\" on \"configmaps\"");
@@ -158,7 +176,11 @@ class MistakesIT {
     assertThat(
             JUnitRun.of(Map.of(analyze, "warn"), DeprecatedInformer.class).getTestsSucceededCount())
         .isOne();
-    assertThat(JUnitRun.of(Map.of(analyze, "fail"), LateWatchRule.class).getTestsSucceededCount())
+    assertThat(
+            JUnitRun.of(
+                    Map.of(analyze, "fail", "binnacle.test.failOnUnmatchedRules", "false"),
+                    LateWatchRule.class)
+                .getTestsSucceededCount())
         .isOne();
     assertThat(failure(Map.of(analyze, "fail"), DeprecatedInformer.class))
         .hasMessageContaining("deprecated API: v1 Endpoints");

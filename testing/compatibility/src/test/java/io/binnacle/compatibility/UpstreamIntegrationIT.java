@@ -74,7 +74,7 @@ class UpstreamIntegrationIT {
 
     List<String> host = JarServer.command();
     host.addAll(1, List.of("-Xmx3g", "-XX:-UsePerfData"));
-    host.addAll(List.of("envtest", "--unsupported-features=fail", "--"));
+    host.addAll(List.of("envtest", "--"));
     List<Case> portable =
         chosen(all, list).filter(test -> list.of(test) != Verdict.NOT_PORTABLE).toList();
     Path outputs = program.run(portable, "binnacle", host);

@@ -21,7 +21,7 @@ import java.util.Optional;
 /// @param yieldToRealNodes whether `hollow-0`, `hollow-1` and so on stop running pods when a real
 ///   kubelet registers; true for the default node of `dev`
 /// @param requireReferences whether Pods wait for the ConfigMaps, Secrets and keys that they use;
-///   true in `dev`
+///   false in a cluster dump
 /// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
 ///   such as `exit 42`; true in `dev`
 /// @param clientCaFile CAs whose client certificates the kubelet accepts, in addition to the
@@ -35,7 +35,7 @@ public record HollowNodesSettings(
     @Default("127.0.0.1") String address,
     @Default("0") int port,
     @Default("false") boolean yieldToRealNodes,
-    @Default("false") boolean requireReferences,
+    @Default("true") boolean requireReferences,
     @Default("false") boolean runCommands,
     Optional<Path> clientCaFile) {
   public HollowNodesSettings {

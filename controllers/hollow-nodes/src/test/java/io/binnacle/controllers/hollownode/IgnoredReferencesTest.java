@@ -28,7 +28,7 @@ class IgnoredReferencesTest {
         TestCluster.start(
             directory,
             KubernetesRelease.of("1.37").defaults(),
-            Map.of("hollow-nodes", TestCluster.parse("count: 1")));
+            Map.of("hollow-nodes", TestCluster.parse("{count: 1, require-references: false}")));
     eventually("the node exists", () -> cluster.list(Node.TYPE.resource()).size() == 1);
   }
 

@@ -40,10 +40,7 @@ class MissingReferencesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    cluster =
-        TestCluster.start(
-            directory,
-            Map.of("hollow-nodes", TestCluster.parse("{count: 1, require-references: true}")));
+    cluster = TestCluster.start(directory, Map.of("hollow-nodes", TestCluster.parse("count: 1")));
     eventually("the node exists", () -> cluster.list(Node.TYPE.resource()).size() == 1);
     cluster.create(CONFIG_MAPS, "{metadata: {name: cm}, binaryData: {bin: eA==}}");
     cluster.create(SECRETS, "metadata: {name: s}");

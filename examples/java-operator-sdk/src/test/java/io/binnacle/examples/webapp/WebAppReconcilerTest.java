@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@BinnacleTest(controllers = "*", failOnUnmatchedRules = true)
+@BinnacleTest(controllers = "*")
 class WebAppReconcilerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

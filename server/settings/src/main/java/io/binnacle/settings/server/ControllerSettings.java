@@ -77,24 +77,33 @@ final class ControllerSettings {
       throws ConfigurationException, PluginException {
     ControllerSettings selection = new ControllerSettings(configuration, plugins);
     boolean isDev = selection.isDevWithHollowNodes();
-    List<ExtensionChoice> enabled = selection.choices(isDev);
+    List<ExtensionChoice> enabled = selection.choices(isDev ? Simulation.DEV : Simulation.PLAIN);
     return new ControllerOptions(
         enabled,
         // A default StorageClass would bind the dump's pending claims, simulated metrics would
         // scale its workloads, and its Pods would wait for the Secrets that a partial dump lacks.
-        isDev ? Optional.of(selection.choices(/* withDevFeatures= */ false)) : Optional.empty(),
+        selection.hasHollowNodes()
+            ? Optional.of(selection.choices(Simulation.DUMP))
+            : Optional.empty(),
         selection.impliedFlags(enabled),
         RealNodeSettings.source(configuration));
   }
 
-  private List<ExtensionChoice> choices(boolean withDevFeatures)
+  private enum Simulation {
+    PLAIN,
+    DEV,
+    DUMP
+  }
+
+  private List<ExtensionChoice> choices(Simulation simulation)
       throws ConfigurationException, PluginException {
     List<ExtensionChoice> choices = new ArrayList<>();
     List<String> selected =
         selectedControllers(
             factory ->
                 isOnByDefault(factory)
-                    || (withDevFeatures && WITH_HOLLOW_NODES.contains(factory.name())));
+                    || (simulation == Simulation.DEV
+                        && WITH_HOLLOW_NODES.contains(factory.name())));
     for (String name : selected) {
       if (runs(Setting.CONTROLLERS, name)) {
         ObjectValue derived =
@@ -112,11 +121,11 @@ final class ControllerSettings {
           choice(
               Setting.NODES,
               HOLLOW_NODES,
-              withDevFeatures
-                  ? settings
-                      .with("require-references", Value.of(true))
-                      .with("run-commands", Value.of(true))
-                  : settings));
+              switch (simulation) {
+                case PLAIN -> settings;
+                case DEV -> settings.with("run-commands", Value.of(true));
+                case DUMP -> settings.with("require-references", Value.of(false));
+              }));
     }
     return choices;
   }

@@ -87,39 +87,48 @@ class ControllerSettingsTest {
   }
 
   @Test
-  void onlyDevWithoutADumpSimulatesStorageMetricsIngressesAndReferences() throws Exception {
+  void onlyDevWithoutADumpSimulatesStorageMetricsIngressesAndCommands() throws Exception {
     ControllerOptions dev = select(Map.of(Setting.NODES, "3"));
 
     assertThat(names(dev.enabled())).contains(STORAGE, METRICS, INGRESS);
-    assertThat(hollowNodes(dev.enabled()))
-        .singleElement()
-        .matches(it -> it.flag("require-references"));
+    assertThat(hollowNodes(dev.enabled())).singleElement().matches(it -> it.flag("run-commands"));
     for (List<ExtensionChoice> other :
         List.of(
             dev.forDump().orElseThrow(),
             enabled(Map.of(Setting.EPHEMERAL, "true", Setting.NODES, "1")),
             enabled(Map.of(Setting.NAME, "a", Setting.NODES, "1")))) {
       assertThat(names(other)).doesNotContain(STORAGE, METRICS, INGRESS);
-      assertThat(hollowNodes(other)).singleElement().matches(it -> !it.has("require-references"));
+      assertThat(hollowNodes(other)).singleElement().matches(it -> !it.has("run-commands"));
     }
     assertThat(names(enabled(Map.of(Setting.NODES, "0")))).doesNotContain(STORAGE, METRICS);
   }
 
-  @ParameterizedTest
-  @CsvSource({"require-references, run-commands", "run-commands, require-references"})
-  void disablingOneBehaviorOfHollowPodsKeepsTheOther(String disabled, String other)
-      throws Exception {
+  @Test
+  void onlyThePodsOfADumpIgnoreMissingReferences() throws Exception {
+    for (ControllerOptions options :
+        List.of(
+            select(Map.of(Setting.NODES, "3")),
+            select(Map.of(Setting.EPHEMERAL, "true", Setting.NODES, "1")))) {
+      assertThat(hollowNodes(options.enabled()))
+          .singleElement()
+          .matches(it -> !it.has("require-references"));
+      assertThat(hollowNodes(options.forDump().orElseThrow()))
+          .singleElement()
+          .matches(it -> it.has("require-references") && !it.flag("require-references"));
+    }
+  }
+
+  @Test
+  void theConfigurationFileOverridesWhatDevSimulates() throws Exception {
     ObjectValue content =
-        ObjectValue.empty().withAt(Value.of(false), "controllers", "hollow-nodes", disabled);
+        ObjectValue.empty().withAt(Value.of(false), "controllers", "hollow-nodes", "run-commands");
     Configuration configuration =
         Configuration.of(
             Map.of(), Map.of(), Optional.of(ConfigurationFile.of("binnacle.yaml", content)));
 
-    List<ExtensionChoice> choices = ControllerSettings.of(configuration, PLUGINS).enabled();
-
-    assertThat(hollowNodes(choices))
+    assertThat(hollowNodes(ControllerSettings.of(configuration, PLUGINS).enabled()))
         .singleElement()
-        .matches(it -> !it.flag(disabled) && it.flag(other));
+        .matches(it -> !it.flag("run-commands"));
   }
 
   @Test

@@ -76,6 +76,7 @@ final class TestCommandTable {
                     + " once for each version and prints a summary.",
                 CommandSettings.KUBERNETES,
                 EnvtestCommand::run,
+                EnvtestCommand.EXISTING_CLUSTER,
                 AnalyzeMode.PARAMETER,
                 TestRuns.COMMAND)
             .withExample("Run the tests of an operator", "binnacle envtest -- go test ./...")

@@ -113,7 +113,11 @@ public final class ExploreCommand {
     if (!report.findings().isEmpty()) {
       return FINDINGS;
     }
-    return options.isStrict() && !report.isComplete() ? INCOMPLETE : 0;
+    if (options.isStrict() && !report.isComplete()) {
+      printProgress("the result is incomplete; to accept that, add --strict=false");
+      return INCOMPLETE;
+    }
+    return 0;
   }
 
   /// Fails before minutes are spent, and keeps CI from reading the report of an earlier run.

@@ -93,7 +93,8 @@ public record ExploreOptions(
                   Parameter.flag("--shard", "I/N", "Try only part I of N of the faults."),
                   Parameter.flag("--parallel", "N", "Operators to run at once."),
                   Parameter.flag("--budget", "DURATION", "Time limit of the command.", "15m"),
-                  Parameter.toggle("--strict", "Exit with 3 if the result is incomplete."),
+                  Parameter.flag(
+                      "--strict", "", "Exit with 3 if the result is incomplete.", "true"),
                   Parameter.flag("--junit", "FILE", "Write the results as JUnit XML."),
                   Parameter.flag("--json", "FILE", "Write the results as JSON."),
                   Parameter.flag("--replay", "FAULT", "Try only this fault of a report."),

@@ -2,6 +2,7 @@ package io.binnacle.cli.testrun;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.cli.command.CommandCall;
+import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.AssetsFolder;
 import io.binnacle.embeddedserver.ServerProvider;
 import io.binnacle.embeddedserver.control.HostedControlPlanes;
@@ -17,6 +18,18 @@ import java.util.Map;
 
 /// Runs a command with `KUBEBUILDER_ASSETS` set, and hosts the control planes that it starts.
 public final class EnvtestCommand implements TestFixture {
+  public static final Parameter EXISTING_CLUSTER =
+      Parameter.toggle(
+          "--allow-existing-cluster",
+          "Let the command use your kubeconfig, or the cluster of its Pod.");
+
+  /// The context does not exist, so its name is in the errors of clients. With an empty file,
+  /// kubectl would connect to localhost:8080.
+  private static final String HIDDEN_KUBECONFIG =
+      "current-context: hidden by binnacle envtest; to use your cluster, pass "
+          + EXISTING_CLUSTER.name()
+          + "\n";
+
   private static final String NO_CONTROL_PLANE =
       "the command started no control plane, so no test ran on Binnacle; check"
           + " that nothing sets DownloadBinaryAssets, UseExistingCluster or KUBEBUILDER_ASSETS";
@@ -24,8 +37,11 @@ public final class EnvtestCommand implements TestFixture {
   private final CommandEnvironment environment;
   private final HostedControlPlanes planes;
   private final SharedHost host;
+  private final boolean allowsExistingCluster;
 
-  private EnvtestCommand(CommandEnvironment environment, HostedControlPlanes planes) {
+  private EnvtestCommand(
+      CommandEnvironment environment, HostedControlPlanes planes, boolean allowsExistingCluster) {
+    this.allowsExistingCluster = allowsExistingCluster;
     this.environment = environment;
     this.planes = planes;
     this.host = new SharedHost(planes);
@@ -36,7 +52,9 @@ public final class EnvtestCommand implements TestFixture {
     TestRuns runs = new TestRuns(call, new ServerProvider());
     // A kube-apiserver with --v must not make the control planes of the control API verbose.
     ErrorStreamLogging.separateLevel();
-    return runs.run(new EnvtestCommand(call.environment(), runs.planes()));
+    return runs.run(
+        new EnvtestCommand(
+            call.environment(), runs.planes(), call.arguments().isTrue(EXISTING_CLUSTER.name())));
   }
 
   @Override
@@ -50,6 +68,10 @@ public final class EnvtestCommand implements TestFixture {
     }
     host.start(createQueue(requests), environment::warn);
     variables.put("KUBEBUILDER_ASSETS", assets.toString());
+    if (!allowsExistingCluster) {
+      ClientVariables.selectCluster(
+          variables, Files.writeString(workspace.resolve("kubeconfig"), HIDDEN_KUBECONFIG));
+    }
   }
 
   /// Creates the named pipe through which the scripts announce their requests.

@@ -30,11 +30,8 @@ final class VersionMatrix {
       return List.of();
     }
     List<KubernetesRelease> releases = KubernetesSettings.releases(configuration);
-    // Otherwise, each kube-apiserver warns of what it ignores.
-    if (configuration.isSet(Setting.UNSUPPORTED_FEATURES)) {
-      for (KubernetesRelease release : releases) {
-        checkFeatures(configuration, release);
-      }
+    for (KubernetesRelease release : releases) {
+      checkFeatures(configuration, release);
     }
     return releases;
   }

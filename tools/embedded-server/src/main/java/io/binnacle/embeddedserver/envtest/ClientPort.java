@@ -3,8 +3,10 @@ package io.binnacle.embeddedserver.envtest;
 import io.binnacle.embeddedserver.SharedHeap;
 import io.binnacle.memory.ConnectionBudget;
 import io.binnacle.memory.ConnectionMemory;
+import io.binnacle.spi.storage.Deadline;
 import io.binnacle.threads.AcceptLoop;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -14,10 +16,12 @@ import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 
 /// Answers `GET /health` on etcd's client addresses, and tells `kube-apiserver` where the objects
 /// are. Passes all other connections to an [EtcdApi].
@@ -28,6 +32,10 @@ final class ClientPort implements AutoCloseable {
   /// Returns the name of a store in a [SharedHost].
   static final String STORE_PATH = "/binnacle/store";
 
+  /// The dial timeout of kube-apiserver's etcd client.
+  static final Duration DIAL_TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
   private static final int TIMEOUT_MILLIS = 10_000;
 
   /// Every local user can connect, and all control planes share the heap.
@@ -69,8 +77,23 @@ final class ClientPort implements AutoCloseable {
   /// Requests the location that [#open] was given.
   ///
   /// @return empty when another etcd responds at the address
-  /// @throws IOException when nothing responds there
-  static Optional<String> findLocation(URI etcd, String path) throws IOException {
+  /// @throws IOException when nothing responds there in time
+  static Optional<String> findLocation(URI etcd, String path, Duration patience)
+      throws IOException {
+    Deadline deadline = Deadline.after(patience);
+    while (true) {
+      try {
+        return requestLocation(etcd, path);
+      } catch (IOException e) {
+        if (deadline.passed()) {
+          throw e;
+        }
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+      }
+    }
+  }
+
+  private static Optional<String> requestLocation(URI etcd, String path) throws IOException {
     String host = etcd.getHost().replaceAll("[\\[\\]]", "");
     try (Socket socket = new Socket(host, etcd.getPort())) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -83,6 +106,9 @@ final class ClientPort implements AutoCloseable {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       String response =
           new String(socket.getInputStream().readNBytes(MAX_MESSAGE_BYTES), StandardCharsets.UTF_8);
+      if (response.isEmpty()) {
+        throw new EOFException("the connection was closed without a response");
+      }
       return response.startsWith("HTTP/1.1 200 ")
           ? Optional.of(response.substring(response.indexOf("\r\n\r\n") + 4))
           : Optional.empty();

@@ -26,7 +26,8 @@ final class EtcdConnection implements AutoCloseable {
   /// @return empty when another etcd answers at the address
   /// @throws IOException when nothing answers there
   static Optional<EtcdConnection> open(URI etcd) throws IOException {
-    Optional<String> socket = ClientPort.findLocation(etcd, ClientPort.SOCKET_PATH);
+    Optional<String> socket =
+        ClientPort.findLocation(etcd, ClientPort.SOCKET_PATH, ClientPort.DIAL_TIMEOUT);
     return socket.isEmpty()
         ? Optional.empty()
         : Optional.of(

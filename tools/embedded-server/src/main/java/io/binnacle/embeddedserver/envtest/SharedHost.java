@@ -168,7 +168,10 @@ public final class SharedHost {
     }
     Optional<HostedEtcd> etcd;
     try {
-      etcd = ClientPort.findLocation(translation.etcd(), ClientPort.STORE_PATH).map(etcds::get);
+      etcd =
+          ClientPort.findLocation(
+                  translation.etcd(), ClientPort.STORE_PATH, ClientPort.DIAL_TIMEOUT)
+              .map(etcds::get);
     } catch (IOException e) {
       return ProgramErrors.ofMissingEtcd(translation.etcd(), e);
     }

@@ -3,13 +3,18 @@ package io.binnacle.embeddedserver.envtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.testing.ReservedPorts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class ClientPortTest {
@@ -24,7 +29,27 @@ class ClientPortTest {
       client.getOutputStream().write((request + padding).getBytes(StandardCharsets.US_ASCII));
       client.shutdownOutput();
       assertThat(client.getInputStream().readAllBytes()).isEmpty();
-      assertThat(ClientPort.findLocation(url, ClientPort.STORE_PATH)).contains("name");
+      assertThat(ClientPort.findLocation(url, ClientPort.STORE_PATH, Duration.ZERO))
+          .contains("name");
+    }
+  }
+
+  @Test
+  void aLostConnectionAndAClosedPortAreRetried() throws Exception {
+    URI url = URI.create("http://127.0.0.1:" + ReservedPorts.next());
+    FutureTask<Optional<String>> search =
+        new FutureTask<>(
+            () -> ClientPort.findLocation(url, ClientPort.STORE_PATH, Duration.ofMinutes(2)));
+    try (ServerSocket early =
+        new ServerSocket(url.getPort(), 1, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(search);
+      try (Socket connection = early.accept()) {
+        connection.setSoLinger(true, 0);
+      }
+    }
+    try (ClientPort port = ClientPort.open(List.of(url), ClientPort.STORE_PATH, "name")) {
+      port.start();
+      assertThat(search.get()).contains("name");
     }
   }
 
@@ -40,7 +65,7 @@ class ClientPortTest {
       assertThat(post(client, url, "kv/put", key + "," + value)).contains("\"revision\":\"2\"");
       assertThat(post(client, url, "kv/range", key)).contains(value);
       assertThat(post(client, url, "cluster/member/list", "")).contains("[\"" + url + "\"]");
-      assertThat(ClientPort.findLocation(url, ClientPort.SOCKET_PATH)).isEmpty();
+      assertThat(ClientPort.findLocation(url, ClientPort.SOCKET_PATH, Duration.ZERO)).isEmpty();
     }
   }
 

@@ -13,6 +13,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,6 +68,7 @@ public final class ApiServerFlags {
   private final Path workingDirectory;
   private final List<String> arguments = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<KubernetesFlags.Unsupported> unsupported = new ArrayList<>();
 
   private ApiServerFlags(ParsedFlags flags, Map<String, String> variables, Path workingDirectory) {
     this.workingDirectory = workingDirectory;
@@ -110,8 +112,13 @@ public final class ApiServerFlags {
             .filter(name -> !name.isEmpty())
             .map(this::absolute)
             .map(PathParser::parse);
-    arguments.addAll(
-        KubernetesFlags.translate(flags, variables, configFile, workingDirectory, warnings::add));
+    try {
+      arguments.addAll(
+          KubernetesFlags.translate(
+              flags, variables, configFile, workingDirectory, unsupported, warnings::add));
+    } catch (SpiException e) {
+      throw withOptOut(e, configFile);
+    }
     flags
         .lastValueOf("audit-webhook-batch-initial-backoff")
         .ifPresent(pause -> add("audit-webhook-initial-backoff", pause));
@@ -122,6 +129,22 @@ public final class ApiServerFlags {
     }
     return new Translation(
         arguments, warnings, etcdUrl(flags.valuesOf("etcd-servers").getFirst().split(",", -1)[0]));
+  }
+
+  /// Names the opt-out if it would let the server start.
+  private SpiException withOptOut(SpiException failure, Optional<Path> configFile) {
+    Map<String, String> lenient = new HashMap<>(variables);
+    lenient.put(Setting.UNSUPPORTED_FEATURES.variable(), KubernetesSettings.WARN);
+    try {
+      KubernetesFlags.translate(flags, lenient, configFile, workingDirectory, unsupported, _ -> {});
+    } catch (SpiException stillFails) {
+      return failure;
+    }
+    return SpiException.misconfigured(
+        failure.getMessage()
+            + "; to test without it, pass --unsupported-features warn to binnacle envtest, or set "
+            + Setting.UNSUPPORTED_FEATURES.variable()
+            + "=warn");
   }
 
   private static URI etcdUrl(String text) throws SpiException {
@@ -151,9 +174,14 @@ public final class ApiServerFlags {
             ? List.of(Boolean.toString(FlagType.isTrue(values.getLast())))
             : values;
     if (!flag.isRead() && !flag.isFixedTo(given.getLast())) {
-      given.stream()
-          .distinct()
-          .forEach(value -> warnings.add("--" + flag.name() + "=" + value + " has no effect here"));
+      for (String value : given.stream().distinct().toList()) {
+        Optional<String> reason = flag.whyUnsupported().filter(_ -> !value.isEmpty());
+        if (reason.isPresent()) {
+          unsupported.add(new KubernetesFlags.Unsupported("--" + flag.name(), value, reason.get()));
+        } else {
+          warnings.add("--" + flag.name() + "=" + value + " has no effect here");
+        }
+      }
     }
   }
 
@@ -215,7 +243,9 @@ public final class ApiServerFlags {
   private void addEndpointReconciler() {
     String type = flags.lastValueOf("endpoint-reconciler-type").orElse("");
     if (type.equals("master-count")) {
-      warnings.add("--endpoint-reconciler-type=" + type + " has no effect here");
+      unsupported.add(
+          new KubernetesFlags.Unsupported(
+              "--endpoint-reconciler-type", type, "Binnacle has only the types lease and none"));
     } else {
       add("endpoint-reconciler-type", type);
     }

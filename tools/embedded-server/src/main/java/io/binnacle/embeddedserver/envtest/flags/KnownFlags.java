@@ -31,6 +31,18 @@ public record KnownFlags(Map<String, KnownFlag> byName) {
       return effect.equals("read");
     }
 
+    /// Returns why ignoring the flag would change what a test sees; empty if it only tunes the
+    /// original.
+    Optional<String> whyUnsupported() {
+      // Upstream's test servers all set this one, which matters only for APIs that Binnacle then
+      // rejects.
+      return UpstreamFlags.find(name)
+          .filter(_ -> !name.equals("runtime-config-emulation-forward-compatible"))
+          .map(UpstreamFlag::answer)
+          .filter(UpstreamFlag.Answer.Unsupported.class::isInstance)
+          .map(answer -> ((UpstreamFlag.Answer.Unsupported) answer).reason());
+    }
+
     /// Whether Binnacle always behaves as this value asks for, so that the flag changes nothing.
     boolean isFixedTo(String value) {
       return effect.equals(ALWAYS + value);

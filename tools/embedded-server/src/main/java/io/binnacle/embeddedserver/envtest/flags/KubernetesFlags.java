@@ -18,21 +18,23 @@ import java.util.function.Consumer;
 
 /// Translates kube-apiserver's flags for the version, the feature gates and the APIs. They are
 /// checked here and not only in the server, whose log envtest discards.
-///
-/// What cannot be honored is a warning by default, since release 0.3.0 accepted any value.
 final class KubernetesFlags {
   private static final String EMULATED_VERSION = "emulated-version";
+
+  record Unsupported(String flag, String value, String reason) {}
 
   private KubernetesFlags() {}
 
   /// Returns the flags of `binnacle dev`.
   ///
   /// @param configFile the value of `--config`
+  /// @param unsupported other flags that ask for what Binnacle cannot do
   static List<String> translate(
       ParsedFlags flags,
       Map<String, String> variables,
       Optional<Path> configFile,
       Path workingDirectory,
+      List<Unsupported> unsupported,
       Consumer<String> warnings)
       throws SpiException {
     Map<Setting<?>, String> given = new HashMap<>();
@@ -54,14 +56,14 @@ final class KubernetesFlags {
             ? Optional.empty()
             : Optional.of(ConfigurationFile.read(configFile.get()));
     Configuration specified = Configuration.of(given, ownVariables, file);
+    for (Unsupported each : unsupported) {
+      new FlagProblems(each.flag(), KubernetesSettings.isLenient(specified), warnings)
+          .reject(each.value(), each.reason());
+    }
     if (KubernetesSettings.ALL.stream().noneMatch(specified::isSet)) {
       return List.of();
     }
-    if (!specified.isSet(Setting.UNSUPPORTED_FEATURES)) {
-      given.put(Setting.UNSUPPORTED_FEATURES, KubernetesSettings.WARN);
-    }
-    Optional<KubernetesRelease> release =
-        release(flags, Configuration.of(given, ownVariables, file), workingDirectory, warnings);
+    Optional<KubernetesRelease> release = release(flags, specified, workingDirectory, warnings);
     given.put(Setting.KUBERNETES_VERSION, release.map(Object::toString).orElse(""));
     Configuration configuration = Configuration.of(given, ownVariables, file);
     KubernetesSettings.of(configuration)

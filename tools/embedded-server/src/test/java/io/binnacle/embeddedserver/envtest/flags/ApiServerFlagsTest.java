@@ -117,19 +117,21 @@ class ApiServerFlagsTest {
           --feature-gates=A | missing bool value for A
           --feature-gates=CBORServingAndStorage=true | cannot set feature gate CBORServingAndStorage
           --runtime-config=coordination.k8s.io/v1alpha2=true | cannot enable coordination.k8s.io/v1alpha2
+          --allow-privileged=false | Binnacle always allows privileged containers
+          --endpoint-reconciler-type=master-count | Binnacle has only the types
           """)
-  void anUnsupportedValueIsAWarningOrOnRequestAnError(String flag, String why) throws SpiException {
-    Translation translation = translate(flag);
-
-    assertThat(translation.warnings())
-        .singleElement()
-        .asString()
-        .startsWith(flag + " has no effect here: " + why);
-    assertThat(translation.arguments()).contains("--unsupported-features=warn");
-    assertThatThrownBy(() -> translate(flag, "--unsupported-features=fail"))
-        .hasMessageContaining(why);
-    assertThatThrownBy(() -> translate(Map.of("BINNACLE_UNSUPPORTED_FEATURES", "fail"), flag))
-        .hasMessageContaining(why);
+  void anUnsupportedValueIsAnErrorThatNamesTheOptOut(String flag, String why) throws SpiException {
+    assertThatThrownBy(() -> translate(flag))
+        .hasMessageContainingAll(why, "--unsupported-features warn");
+    for (Translation lenient :
+        List.of(
+            translate(flag, "--unsupported-features=warn"),
+            translate(Map.of("BINNACLE_UNSUPPORTED_FEATURES", "warn"), flag))) {
+      assertThat(lenient.warnings())
+          .singleElement()
+          .asString()
+          .startsWith(flag + " has no effect here: " + why);
+    }
   }
 
   @Test
