@@ -13,7 +13,7 @@ import java.util.List;
 
 /// The Job of a CronJob for one scheduled time. Its name contains the time, so that it cannot be
 /// created twice.
-record ScheduledJob(CronJob cronJob, Instant time) {
+public record ScheduledJob(CronJob cronJob, Instant time) {
   private static final String TIME = "batch.kubernetes.io/cronjob-scheduled-timestamp";
   private static final DateTimeFormatter RFC_3339 =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssXXX");
@@ -22,7 +22,7 @@ record ScheduledJob(CronJob cronJob, Instant time) {
     return cronJob.name() + "-" + time.getEpochSecond() / 60;
   }
 
-  Job toJob() {
+  public Job toJob() {
     JobTemplateSpec template = cronJob.spec().jobTemplate();
     ZoneId zone = cronJob.spec().timeZone().flatMap(TimeZones::find).orElse(ZoneOffset.UTC);
     String localTime = time.atZone(zone).format(RFC_3339);

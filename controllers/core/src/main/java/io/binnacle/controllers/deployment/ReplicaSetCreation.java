@@ -79,7 +79,7 @@ final class ReplicaSetCreation {
   }
 
   /// Returns a ReplicaSet whose name depends only on the template and on `status.collisionCount`.
-  private ReplicaSet replicaSetOf(Deployment deployment, int size, long revision) {
+  static ReplicaSet replicaSetOf(Deployment deployment, int size, long revision) {
     DeploymentSpec spec = deployment.spec();
     OptionalLong collisions =
         deployment.status().collisionCount().stream().mapToLong(count -> count).findAny();
@@ -104,7 +104,7 @@ final class ReplicaSetCreation {
                     .withSelector(spec.selector().withMatchLabels(selected))
                     .withTemplate(spec.template().withMetadata(meta -> meta.withLabels(labels))));
     return Revisions.withReplicas(
-        Revisions.withRevision(replicaSet, deployment, revision), control.limits());
+        Revisions.withRevision(replicaSet, deployment, revision), RolloutLimits.of(deployment));
   }
 
   private Deployment withProgress(

@@ -92,7 +92,7 @@ public final class EphemeralVolumeController implements TypedController {
     Optional<PersistentVolumeClaim> existing = claims.get(key);
     if (existing.isEmpty()) {
       try {
-        client.create(key.namespace(), claimOf(pod, volume, key.name()));
+        client.create(key.namespace(), claimOf(pod, volume));
       } catch (SpiException e) {
         report(pod, volume, "create PVC %s: %s".formatted(key.name(), e.getMessage()), client);
         throw e;
@@ -116,12 +116,13 @@ public final class EphemeralVolumeController implements TypedController {
         "ephemeral volume %s: %s".formatted(volume.name(), message));
   }
 
-  private static PersistentVolumeClaim claimOf(Pod pod, Volume volume, String name) {
+  /// Returns the claim of an ephemeral volume.
+  public static PersistentVolumeClaim claimOf(Pod pod, Volume volume) {
     PersistentVolumeClaimTemplate template = volume.ephemeral().volumeClaimTemplate();
     return new PersistentVolumeClaim()
         .withMetadata(
             new ObjectMeta()
-                .withName(name)
+                .withName(PodClaims.ephemeralClaimName(pod, volume))
                 .withLabels(template.metadata().labels())
                 .withAnnotations(template.metadata().annotations())
                 .withOwnerReferences(List.of(pod.asControllerRef())))

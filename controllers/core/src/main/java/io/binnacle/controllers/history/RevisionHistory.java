@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /// Maintains a ControllerRevision for each template of the workloads of one kind. Thread-safe.
 ///
@@ -34,6 +35,9 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
 
   /// The maximum length of a workload's name in that of a revision.
   private static final int MAX_PREFIX = 223;
+
+  /// The length of most hashes; the others are shorter.
+  private static final int MAX_HASH = 10;
 
   private final ControllerRefManager<O, ControllerRevision> refManager;
   private final KubernetesVersion version;
@@ -137,7 +141,26 @@ public final class RevisionHistory<O extends ResourceObject<O>> {
   }
 
   private ControllerRevision revisionOf(O owner, long number, int collisions) {
-    PodTemplateSpec template = templateOf.apply(owner);
+    return revisionOf(owner, templateOf.apply(owner), hashLabel, number, collisions);
+  }
+
+  /// Returns a first revision whose name is as long as that of any later one can be.
+  public static Revision longestRevisionOf(
+      ResourceObject<?> owner, PodTemplateSpec template, String hashLabel) {
+    return IntStream.iterate(0, collisions -> collisions + 1)
+        .mapToObj(collisions -> revisionOf(owner, template, hashLabel, 1, collisions))
+        .filter(revision -> revision.label(hashLabel).orElseThrow().length() == MAX_HASH)
+        .map(Revision::new)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static ControllerRevision revisionOf(
+      ResourceObject<?> owner,
+      PodTemplateSpec template,
+      String hashLabel,
+      long number,
+      int collisions) {
     ObjectValue data = Revision.dataOf(template);
     String hash = ContentHash.of(data, OptionalLong.of(collisions));
     String prefix = owner.name().substring(0, Math.min(owner.name().length(), MAX_PREFIX));

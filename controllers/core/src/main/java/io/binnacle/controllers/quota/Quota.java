@@ -9,7 +9,7 @@ import io.binnacle.views.core.v1.ResourceQuotaStatus;
 import java.util.Set;
 
 /// A ResourceQuota.
-record Quota(ResourceQuota stored) {
+public record Quota(ResourceQuota stored) {
 
   String namespace() {
     return stored.namespace();
@@ -32,7 +32,7 @@ record Quota(ResourceQuota stored) {
   }
 
   /// Returns what an object uses of this quota.
-  ResourceList usedBy(ObjectValue object, Evaluator evaluator) {
+  public ResourceList usedBy(ObjectValue object, Evaluator evaluator) {
     return evaluator.matchesScopes(stored.json(), object)
         ? evaluator.usage(object).only(limitedNames())
         : ResourceList.none();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A ResourceClaim that is created from a template for one pod.
-final class GeneratedClaim {
+public final class GeneratedClaim {
   /// The annotation that names the entry in `spec.resourceClaims` of the pod.
   private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
 
@@ -25,7 +25,7 @@ final class GeneratedClaim {
     return claim.annotation(ENTRY);
   }
 
-  static ResourceClaim of(
+  public static ResourceClaim of(
       Pod pod, String entry, ResourceClaimTemplate template, KubernetesVersion version) {
     ObjectMeta given = template.spec().metadata();
     OwnerReference owner =

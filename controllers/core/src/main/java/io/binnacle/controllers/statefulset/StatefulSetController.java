@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// of its own.
 public final class StatefulSetController extends WorkloadController {
 
-  private static final String HASH_LABEL = "controller.kubernetes.io/hash";
+  static final String HASH_LABEL = "controller.kubernetes.io/hash";
 
   private final TypedInformer<StatefulSet> sets;
   private final TypedInformer<PersistentVolumeClaim> volumeClaims;

@@ -63,12 +63,10 @@ final class VolumeClaims {
   /// Creates the missing claims of a pod, which may not exist yet itself. A claim that is rejected
   /// does not prevent the others.
   void create(Pod pod, int ordinal) throws SpiException {
-    PvcOwners owners = new PvcOwners(rules, pod, ordinal);
     List<String> rejections = new ArrayList<>();
     for (PersistentVolumeClaim template : rules.claimTemplates()) {
       if (find(template, ordinal).isEmpty()) {
-        tryCreate(owners.applyTo(claimOf(template, ordinal)), pod.name())
-            .ifPresent(rejections::add);
+        tryCreate(claimOf(rules, template, pod, ordinal), pod.name()).ifPresent(rejections::add);
       }
     }
     Optional<String> message = combine(rejections);
@@ -77,15 +75,18 @@ final class VolumeClaims {
     }
   }
 
-  private PersistentVolumeClaim claimOf(PersistentVolumeClaim template, int ordinal) {
+  static PersistentVolumeClaim claimOf(
+      StatefulSetRules rules, PersistentVolumeClaim template, Pod pod, int ordinal) {
     Map<String, String> labels = new LinkedHashMap<>(template.labels());
     labels.putAll(rules.set().spec().selector().matchLabels());
-    return template
-        .withTypeMeta()
-        .withName(rules.claimName(template, ordinal))
-        .withNamespace(rules.set().namespace())
-        .withMetadata(metadata -> metadata.withLabels(labels))
-        .withJson(json -> json.without("status"));
+    PersistentVolumeClaim claim =
+        template
+            .withTypeMeta()
+            .withName(rules.claimName(template, ordinal))
+            .withNamespace(rules.set().namespace())
+            .withMetadata(metadata -> metadata.withLabels(labels))
+            .withJson(json -> json.without("status"));
+    return new PvcOwners(rules, pod, ordinal).applyTo(claim);
   }
 
   /// @return why the claim was rejected; empty if it was created
