@@ -4,7 +4,8 @@ quietly binnacle dev --data-dir DATA
 quietly kubectl create namespace shop
 quietly kubectl create rolebinding ci -n shop --clusterrole=view --user=ci
 quietly binnacle kubeconfig create --data-dir DATA --user ci --output ci.kubeconfig
-prints 'no problems' binnacle doctor --workloads -n shop --kubeconfig ci.kubeconfig
+refuses 'add --allow-incomplete' binnacle doctor --workloads -n shop --kubeconfig ci.kubeconfig
+prints 'no problems' binnacle doctor --workloads -n shop --kubeconfig ci.kubeconfig --allow-incomplete
 
 quietly kubectl create deployment checkout -n shop --image=app --replicas=0
 quietly kubectl patch deployment checkout -n shop --patch '{"spec": {"replicas": 3, "template": {"metadata": {"annotations":

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ public final class Problems {
   private Problems() {}
 
   /// Returns the problems, worst first, and counts of objects by level. Cluster-scoped objects are
-  /// included for any namespace, except the other Namespaces.
+  /// included for any namespace, except the other Namespaces and the Nodes without its Pods.
   ///
   /// @param namespace empty for all namespaces
   public static Overview find(UserObjects objects, String namespace, Instant now) {
@@ -52,7 +53,7 @@ public final class Problems {
             .filter(name -> !inventory.mayList(name))
             .filter(name -> Category.of(name) != Category.OTHER || EXPECTED.contains(name))
             .toList();
-    return of(inventory, forbidden, now);
+    return of(inventory, namespace, forbidden, now);
   }
 
   /// Returns the worst problems of some objects, such as a workload and its dependents.
@@ -93,8 +94,21 @@ public final class Problems {
     return new Inventory(byResource);
   }
 
-  static Overview of(Inventory inventory, List<String> forbidden, Instant now) {
-    Causes causes = new Causes(inventory, _ -> true, now);
+  /// A Node concerns a namespace only if it has one of its Pods.
+  private static Predicate<ObjectSummary> concerns(String namespace, Inventory inventory) {
+    if (namespace.isEmpty() || !inventory.mayList(Inventory.PODS)) {
+      return _ -> true;
+    }
+    Set<String> used =
+        inventory.list(Inventory.PODS).stream()
+            .flatMap(pod -> pod.node().stream())
+            .collect(Collectors.toSet());
+    return object ->
+        !object.resourceName().equals(Inventory.NODES) || used.contains(object.key().name());
+  }
+
+  static Overview of(Inventory inventory, String namespace, List<String> forbidden, Instant now) {
+    Causes causes = new Causes(inventory, concerns(namespace, inventory), now);
     List<Problem> all = Floods.merge(causes.problems());
     List<ProblemReport> shown = reports(all, MAX_PROBLEMS, now);
     return new Overview(

@@ -402,6 +402,18 @@ class ProblemsTest {
     assertRow("error NotReady Node n (500 Pod): silent");
   }
 
+  @Test
+  void aNodeIsAProblemOfANamespaceOnlyIfItHasOneOfItsPods() {
+    String silent = condition("Ready", "Unknown", "NodeStatusUnknown", "silent");
+    cluster.add("Node used", silent).add("Node other", silent).select("shop");
+    assertThat(cluster.rows()).isEmpty();
+
+    cluster.add(
+        "Pod starting", "'metadata': {'creationTimestamp': @1}, 'spec': {'nodeName': 'used'}");
+
+    assertRow("error NotReady Node used: silent");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

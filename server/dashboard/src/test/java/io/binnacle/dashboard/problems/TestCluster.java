@@ -46,6 +46,7 @@ final class TestCluster {
 
   private final Map<String, ResourceDefinition> resources = new HashMap<>();
   private final Map<String, List<ObjectSummary>> objects = new TreeMap<>();
+  private String selectedNamespace = "";
 
   TestCluster() {
     objects.put("pods", new ArrayList<>());
@@ -87,6 +88,11 @@ final class TestCluster {
         .count();
   }
 
+  TestCluster select(String namespace) {
+    selectedNamespace = namespace;
+    return this;
+  }
+
   TestCluster forbid(String resource) {
     objects.remove(resource);
     return this;
@@ -118,7 +124,7 @@ final class TestCluster {
   }
 
   ObjectValue report() {
-    return Json.tree(Problems.of(new Inventory(objects), List.of(), NOW));
+    return Json.tree(Problems.of(new Inventory(objects), selectedNamespace, List.of(), NOW));
   }
 
   /// Returns lines such as `error CrashLoopBackOff Deployment web (3 Pod): message`.

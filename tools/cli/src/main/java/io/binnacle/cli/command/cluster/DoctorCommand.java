@@ -48,8 +48,13 @@ public final class DoctorCommand {
               "Namespace to check with --workloads. Defaults to all namespaces.")
           .withShortName("-n");
 
+  private static final Parameter ALLOW_INCOMPLETE =
+      Parameter.toggle(
+          "--allow-incomplete",
+          "With --workloads, exit with 0 instead of 3 if you may not read all that it checks.");
+
   public static final List<Parameter> PARAMETERS =
-      List.of(WORKLOADS, NAMESPACE, FormatFlag.PARAMETER);
+      List.of(WORKLOADS, NAMESPACE, ALLOW_INCOMPLETE, FormatFlag.PARAMETER);
 
   private DoctorCommand() {}
 
@@ -59,6 +64,10 @@ public final class DoctorCommand {
     String namespace = namespace(call.arguments());
     if (call.arguments().isTrue(WORKLOADS.name())) {
       return checkWorkloads(call, namespace, isJson);
+    }
+    if (call.arguments().isTrue(ALLOW_INCOMPLETE.name())) {
+      throw new ConfigurationException(
+          ALLOW_INCOMPLETE.name(), "applies only to " + WORKLOADS.name());
     }
     boolean isRemote = TargetServer.hasKubeconfigSetting(configuration);
     Path data =
@@ -128,6 +137,11 @@ public final class DoctorCommand {
       } else {
         report.lines(call.clock().instant()).forEach(call.out()::println);
         call.out().flush();
+      }
+      if (report.isOnlyIncomplete() && !call.arguments().isTrue(ALLOW_INCOMPLETE.name())) {
+        call.warn(
+            "not everything could be checked; to accept that, add " + ALLOW_INCOMPLETE.name());
+        return ExitStatus.UNCHECKED;
       }
       return exitStatus(report.worst());
     }

@@ -165,10 +165,18 @@ record WorkloadReport(Overview overview, String namespace, Optional<List<Problem
     return problems().stream().map(Problem::severity).max(Severity::compareTo);
   }
 
+  /// Whether there is no problem, but there may be one where the user cannot look.
+  boolean isOnlyIncomplete() {
+    return worst().isEmpty() && (!notChecked().isEmpty() || webhooks.isEmpty());
+  }
+
   ObjectValue toJson() {
-    String result = worst().map(Severity::id).orElse("ok");
+    String result = worst().map(Severity::id).orElse(isOnlyIncomplete() ? "incomplete" : "ok");
+    List<String> missed =
+        Stream.concat(notChecked().stream(), Stream.of("webhooks").filter(_ -> webhooks.isEmpty()))
+            .toList();
     return Json.tree(
-        new Output(result, problems(), overview.omitted(), overview.startingPods(), notChecked()));
+        new Output(result, problems(), overview.omitted(), overview.startingPods(), missed));
   }
 
   /// Returns the text for a terminal.

@@ -95,7 +95,19 @@ class WorkloadReportTest {
     assertThat(report(200, OVERVIEW).worst()).contains(Severity.CRITICAL);
     assertThat(report(200, "{'problems': [{'level': 'warning'}]}").worst())
         .contains(Severity.WARNING);
-    assertThat(report(200, "{'problems': []}").toJson().text("result")).contains("ok");
+  }
+
+  @Test
+  void theResultIsOkOnlyIfEverythingWasChecked() throws Exception {
+    ApiResponse healthy = new ApiResponse(200, "{\"servers\": [], \"findings\": []}");
+    WorkloadReport withoutWebhooks = report(200, "{'problems': []}");
+    WorkloadReport withoutNodes =
+        report(200, "{'problems': [], 'forbidden': ['nodes']}").withWebhooks(healthy);
+
+    assertThat(withoutWebhooks.withWebhooks(healthy).toJson().text("result")).contains("ok");
+    assertThat(withoutWebhooks.toJson().texts("notChecked")).containsExactly("webhooks");
+    assertThat(withoutWebhooks.isOnlyIncomplete()).isTrue();
+    assertThat(withoutNodes.toJson().text("result")).contains("incomplete");
   }
 
   @ParameterizedTest
