@@ -35,6 +35,22 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>kinds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>views</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>controllers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>controllers-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
   </dependencies>

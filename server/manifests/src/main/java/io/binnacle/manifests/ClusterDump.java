@@ -66,6 +66,18 @@ public final class ClusterDump {
     return objects;
   }
 
+  /// Returns the objects without those that are computed, or that describe the control plane from
+  /// which they were exported.
+  public static List<ManifestObject> withoutControlPlane(
+      List<ManifestObject> written, ResourceCatalog builtIn) {
+    ClusterDump dump = new ClusterDump(written, builtIn, _ -> {});
+    return written.stream()
+        .filter(object -> !dump.isComputed(object))
+        .filter(
+            object -> !object.isExported() || isAggregatedApi(object) || !belongsToServers(object))
+        .toList();
+  }
+
   public static boolean isWebhookConfiguration(ManifestObject object) {
     return object.is("MutatingWebhookConfiguration.admissionregistration.k8s.io")
         || object.is("ValidatingWebhookConfiguration.admissionregistration.k8s.io");

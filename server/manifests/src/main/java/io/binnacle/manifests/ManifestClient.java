@@ -23,9 +23,12 @@ import java.util.regex.Pattern;
 
 /// Writes the objects of manifests through the request pipeline. Confined to one thread.
 public final class ManifestClient {
-  private static final String FIELD_MANAGER = "manifests";
+  public static final String FIELD_MANAGER = "manifests";
   private static final Pattern NOT_APPLICABLE =
       Pattern.compile("failed to create typed patch object \\(.*?\\): (.*)", Pattern.DOTALL);
+  private static final Pattern SERVER_METADATA =
+      Pattern.compile(
+          "managedFields must be nil|uid mismatch|metadata\\.uid: |the object has been modified");
 
   private final LoopbackClient plain;
   private final LoopbackClient strict;
@@ -120,18 +123,35 @@ public final class ManifestClient {
         .allMatch(entry -> entry.hasTextAt(FIELD_MANAGER, "manager"));
   }
 
-  /// Returns why server-side apply cannot express an object, and stores nothing.
-  public Optional<String> whyNotApplicable(GroupVersionResource resource, ObjectValue object) {
+  /// Returns what server-side apply would store, and stores nothing. Drops the server's warnings.
+  public ObjectValue dryRunApply(GroupVersionResource resource, ObjectValue object)
+      throws ApiFailure {
     int known = warnings.size();
     try {
-      dryRun.apply(resource, "", object);
-      return Optional.empty();
-    } catch (ApiFailure e) {
-      Matcher reason = NOT_APPLICABLE.matcher(e.status().message());
-      return reason.find() ? Optional.of(reason.group(1)) : Optional.empty();
+      return dryRun.apply(resource, "", object);
     } finally {
       warnings.subList(known, warnings.size()).clear();
     }
+  }
+
+  /// Returns why server-side apply cannot express an object or rejects its metadata, and stores
+  /// nothing.
+  public Optional<String> whyNotApplicable(GroupVersionResource resource, ObjectValue object) {
+    try {
+      dryRunApply(resource, object);
+      return Optional.empty();
+    } catch (ApiFailure e) {
+      String message = e.status().message();
+      Matcher reason = NOT_APPLICABLE.matcher(message);
+      return reason.find()
+          ? Optional.of(reason.group(1))
+          : Optional.of(message).filter(SERVER_METADATA.asPredicate());
+    }
+  }
+
+  /// Replaces the version of an object that its `resourceVersion` names.
+  public ObjectValue replace(GroupVersionResource resource, ObjectValue object) throws ApiFailure {
+    return strict.update(resource, "", object);
   }
 
   void applyStatus(GroupVersionResource resource, ObjectValue object) throws ApiFailure {

@@ -1,5 +1,6 @@
 package io.binnacle.manifests;
 
+import io.binnacle.cluster.backup.BackupHeader;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextFile;
 import io.binnacle.manifests.ManifestProblem.Place;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,15 +25,21 @@ import java.util.stream.Stream;
 /// @param kubectl the program that renders kustomizations
 /// @param argument what messages call a path on the command line
 /// @param isTrusted whether pipes and devices below a directory are read
+/// @param isSkipped selects the files and directories to leave out
 public record ManifestFiles(
-    InputStream standardInput, String kubectl, String argument, boolean isTrusted) {
+    InputStream standardInput,
+    String kubectl,
+    String argument,
+    boolean isTrusted,
+    Predicate<Path> isSkipped) {
+
   private static final Pattern EXTENSION = Pattern.compile("(?i).*\\.(ya?ml|json)");
 
   /// As a path, a URL has lost its second slash.
   private static final Pattern URL = Pattern.compile("(?is)https?:/.*");
 
   public ManifestFiles(InputStream standardInput, String kubectl) {
-    this(standardInput, kubectl, "--manifests", /* isTrusted= */ true);
+    this(standardInput, kubectl, "--manifests", /* isTrusted= */ true, _ -> false);
   }
 
   /// Returns the objects of a file or a kustomization, or of the files below a directory in the
@@ -91,6 +99,7 @@ public record ManifestFiles(
       // Hidden entries are .git, editors' files, and the second copy in a mounted ConfigMap.
       return listed
           .filter(entry -> !String.valueOf(entry.getFileName()).startsWith("."))
+          .filter(isSkipped.negate())
           .sorted()
           .toList();
     } catch (IOException e) {
@@ -175,6 +184,12 @@ public record ManifestFiles(
   private static List<ManifestObject> objects(
       String name, Content content, ManifestProblem.Handler problems) throws ManifestException {
     byte[] bytes = bytes(name, content);
+    if (BackupHeader.startsBackup(bytes)) {
+      problems.report(
+          ManifestProblem.error(
+              Place.of(name), "is a backup, not a manifest; restore it with \"binnacle restore\""));
+      return List.of();
+    }
     String text;
     try {
       text = TextFile.decode(name, bytes);

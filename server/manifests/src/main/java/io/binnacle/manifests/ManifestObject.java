@@ -57,11 +57,6 @@ public final class ManifestObject {
     return is("CustomResourceDefinition.apiextensions.k8s.io");
   }
 
-  /// Whether Helm deletes the object before it creates it again, which it never does to a CRD.
-  public boolean isHelmHook() {
-    return !isCrd() && value.at("metadata", "annotations", "helm.sh/hook").isPresent();
-  }
-
   public boolean hasConversionWebhook() {
     return isCrd() && value.hasTextAt("Webhook", "spec", "conversion", "strategy");
   }

@@ -17,7 +17,10 @@ public record ManifestProblem(
   public enum Severity {
     ERROR,
     WARNING,
-    UNCHECKED
+    /// A part of an object was not checked, or only under an assumption.
+    UNCHECKED,
+    /// There is no verdict on an object.
+    INCOMPLETE
   }
 
   /// @param line counted from 1; 0 for the whole file

@@ -27,6 +27,10 @@ final class ManifestReader {
   /// Files that Windows programs write keep their marks when they are concatenated.
   private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?m)^\\uFEFF");
 
+  /// What `helm template` prints before the objects of a chart from an OCI registry.
+  private static final Pattern HELM_PULL =
+      Pattern.compile("(?m)^Pulled: \\S++\\s++Digest: sha\\d+:\\p{XDigit}++ *$");
+
   private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
   private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=[\\s#]|$)");
   private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
@@ -58,7 +62,9 @@ final class ManifestReader {
   /// @param file the name for messages
   static List<ManifestObject> read(String file, String text, ManifestProblem.Handler problems)
       throws ManifestException {
-    return new ManifestReader(file, Mode.CHECKED, problems).readAll(text);
+    // The line breaks stay, for the line numbers.
+    String manifests = HELM_PULL.matcher(text).replaceAll(pull -> pull.group().replaceAll(".", ""));
+    return new ManifestReader(file, Mode.CHECKED, problems).readAll(manifests);
   }
 
   /// Like [#read], but rejects all duplicate keys, and documents that are `null`.

@@ -20,7 +20,6 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.value.ObjectValue;
-import io.binnacle.validate.ProblemCollector.Subject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +29,9 @@ import java.util.function.Supplier;
 /// Applies one object after another to a temporary server, and reports their problems. Confined to
 /// one thread.
 final class ManifestObjectValidator {
+  static final String WEBHOOKS_NOT_CALLED =
+      "its webhooks are not called; they may change or reject objects";
+
   private final ManifestClient client;
   private final Supplier<ResourceCatalog> catalog;
   private final Scope scope;
@@ -37,41 +39,42 @@ final class ManifestObjectValidator {
   private final PlaceholderObjects placeholders;
   private final ValidationWriter writer;
 
-  /// By the kind that they define.
-  private final Map<String, ManifestObject> crds = new HashMap<>();
-
   private final Map<ObjectId, ManifestObject> seen = new HashMap<>();
 
-  /// @param manifests all that the cluster has in the end, the newer ones last
+  /// @param crds those of the manifests, by the kind that they define
   /// @param namespace for objects that specify none
   /// @param isInstalled whether the objects only set up the cluster for an upgrade
-  record Scope(List<ManifestObject> manifests, String namespace, boolean isInstalled) {}
+  record Scope(Map<String, ManifestObject> crds, String namespace, boolean isInstalled) {}
+
+  /// @param source as it was sent, but with the metadata of an export
+  record Accepted(ManifestObject source, ObjectValue stored) {}
 
   ManifestObjectValidator(
       ManifestClient client,
       Supplier<ResourceCatalog> catalog,
       Scope scope,
+      PlaceholderObjects placeholders,
+      ValidationWriter writer,
       ProblemCollector report) {
     this.client = client;
     this.catalog = catalog;
     this.scope = scope;
     this.report = report;
-    this.placeholders = new PlaceholderObjects(client, catalog, report);
-    scope.manifests().stream()
-        .filter(ManifestObject::isCrd)
-        .forEach(crd -> crds.put(crd.definedKind(), crd));
-    this.writer = new ValidationWriter(client, crds, scope.isInstalled());
+    this.placeholders = placeholders;
+    this.writer = writer;
   }
 
-  /// Returns the object as it was sent, if the server has accepted it.
-  Optional<ManifestObject> apply(ManifestObject written) {
+  Optional<Accepted> apply(ManifestObject written) {
     Optional<ServedResource> resource =
         catalog
             .get()
             .ofKind(written.type())
             .flatMap(found -> catalog.get().findServed(found.address()));
     if (resource.isEmpty()) {
-      report.add(unknownKind(written));
+      // Another version of Kubernetes, or a CRD that was not exported, may have such a kind.
+      if (!isExportedCluster(written)) {
+        report.add(unknownKind(written));
+      }
       return Optional.empty();
     }
     ResourceDefinition definition = resource.get().definition();
@@ -80,7 +83,9 @@ final class ManifestObjectValidator {
       return Optional.empty();
     }
     ObjectValue value =
-        scope.isInstalled() && written.isExported() ? written.value() : written.forApply();
+        written.isExported() && !scope.isInstalled()
+            ? ExportedObjects.asManifest(written)
+            : written.value();
     ManifestObject object =
         written.with(ManifestCheck.inNamespace(value, definition.namespaced(), scope.namespace()));
     if (isDuplicate(object, definition)) {
@@ -88,22 +93,29 @@ final class ManifestObjectValidator {
     }
     notChecked(object)
         .ifPresent(reason -> report.add(object.problem(Severity.UNCHECKED, "", reason)));
-    return decode(object, resource.get()).filter(decoded -> send(decoded, definition.address()));
+    return decode(object, resource.get()).flatMap(decoded -> send(decoded, definition.address()));
+  }
+
+  private boolean isExportedCluster(ManifestObject object) {
+    return scope.isInstalled() && object.isExported();
   }
 
   /// Checks an object that was applied before the policies were in force.
   void checkAgain(ManifestObject object) {
-    if (scope.isInstalled()) {
-      return;
+    Subject subject = Subject.of(object);
+    try {
+      client.dryRunCreate(
+          catalog.get().ofKind(object.type()).orElseThrow().address(), object.forApply());
+    } catch (ApiFailure e) {
+      report.addRejection(subject, e);
     }
-    dryRun(Subject.of(object), object)
-        .forEach(warning -> report.addWarning(Subject.of(object), warning));
+    client.takeWarnings().forEach(warning -> report.addWarning(subject, warning));
   }
 
   private ManifestProblem unknownKind(ManifestObject object) {
     boolean hasOtherVersion =
         catalog.get().all().stream().anyMatch(served -> object.is(served.kind().qualifiedKind()));
-    boolean hasCrd = crds.containsKey(object.groupKind());
+    boolean hasCrd = scope.crds().containsKey(object.groupKind());
     if (hasOtherVersion || (!hasCrd && !ManifestCheck.mayBeCustom(object, catalog.get()))) {
       return ManifestCheck.unknownKind(object, catalog.get()).problem();
     }
@@ -120,7 +132,7 @@ final class ManifestObjectValidator {
                   isKindWrong ? meant.get().kind() : meant.get().apiVersion()));
     }
     return object.problem(
-        Severity.UNCHECKED,
+        Severity.INCOMPLETE,
         "kind",
         hasCrd
             ? "its CRD is not served"
@@ -131,23 +143,19 @@ final class ManifestObjectValidator {
 
   private static Optional<String> notChecked(ManifestObject object) {
     if (ClusterDump.isWebhookConfiguration(object)) {
-      return Optional.of("its webhooks are not called; they may change or reject objects");
+      return Optional.of(WEBHOOKS_NOT_CALLED);
     }
     if (ClusterDump.isAggregatedApi(object)) {
       return Optional.of("its API server is not called");
     }
-    if (object.hasConversionWebhook()) {
-      return Optional.of(
-          "its conversion webhook is not called, so upgrades are checked only in the storage"
-              + " version");
-    }
-    return object.is("ResourceQuota")
-        ? Optional.of("objects are not counted against this quota")
+    return object.hasConversionWebhook()
+        ? Optional.of(
+            "its conversion webhook is not called, so upgrades are checked only in the storage version")
         : Optional.empty();
   }
 
   private boolean isDuplicate(ManifestObject object, ResourceDefinition resource) {
-    if (object.name().isEmpty() || object.isHelmHook()) {
+    if (object.name().isEmpty() || DeployTools.isHook(object) || isExportedCluster(object)) {
       return false;
     }
     ManifestObject first = seen.putIfAbsent(ObjectId.of(object, resource.namespaced()), object);
@@ -166,7 +174,7 @@ final class ManifestObjectValidator {
   private Optional<ManifestObject> decode(ManifestObject object, ServedResource resource) {
     try {
       NormalizedObject decoded = resource.decode(object.value());
-      for (String field : decoded.unknownFields()) {
+      for (String field : isExportedCluster(object) ? List.<String>of() : decoded.unknownFields()) {
         report.add(
             object.problem(Severity.ERROR, field, "unknown field " + FieldError.quote(field)));
       }
@@ -183,51 +191,53 @@ final class ManifestObjectValidator {
     }
   }
 
-  private boolean send(ManifestObject object, GroupVersionResource resource) {
+  private Optional<Accepted> send(ManifestObject object, GroupVersionResource resource) {
     if (object.name().isEmpty() && Metadata.text(object.value(), "generateName").isEmpty()) {
       report.add(
           object.problem(Severity.ERROR, "metadata.name", "name or generateName is required"));
-      return false;
+      return Optional.empty();
     }
     Subject subject = Subject.of(object);
     AdmissionWarnings ofPlugins = new AdmissionWarnings();
-    Optional<ObjectValue> accepted = Optional.empty();
+    Optional<ObjectValue> stored = Optional.empty();
     try {
-      placeholders.createFor(subject, object);
-      accepted = Optional.of(ofPlugins.during(() -> writer.write(object, resource)));
+      ManifestObject sent = object.with(placeholders.createFor(subject, object));
+      stored =
+          scope.isInstalled()
+              ? writer.install(sent, resource)
+              : Optional.of(write(sent, resource, ofPlugins));
     } catch (ApiFailure e) {
       report.addRejection(subject, e);
     }
-    List<String> warnings = client.takeWarnings();
-    if (accepted.isPresent() && !scope.isInstalled() && !object.name().isEmpty()) {
-      checkServerSideApply(object, resource);
-    }
-    if (accepted.isPresent() && !scope.isInstalled() && WorkloadPod.isWorkload(object)) {
-      checkPods(object, WorkloadPod.of(object.with(accepted.get())));
-      // The Pod has had the same warning, or an error instead.
-      warnings = warnings.stream().filter(warning -> !isOfPodSecurity(warning, ofPlugins)).toList();
-    }
-    warnings.forEach(warning -> report.addWarning(subject, warning));
-    return accepted.isPresent();
+    // Its Pods get the same warning, or an error instead.
+    boolean hasPods = stored.isPresent() && DependentObjects.WORKLOADS.contains(object.groupKind());
+    client.takeWarnings().stream()
+        .filter(warning -> !hasPods || !isOfPodSecurity(warning, ofPlugins))
+        .forEach(warning -> report.addWarning(subject, warning));
+    return stored.map(value -> new Accepted(object, value));
   }
 
-  private void checkServerSideApply(ManifestObject object, GroupVersionResource resource) {
-    client
-        .whyNotApplicable(resource, object.value())
+  /// Also reports what only one of the two kinds of `apply` rejects.
+  private ObjectValue write(
+      ManifestObject object, GroupVersionResource resource, AdmissionWarnings ofPlugins)
+      throws ApiFailure {
+    Optional<String> notApplicable =
+        object.name().isEmpty()
+            ? Optional.empty()
+            : client.whyNotApplicable(resource, object.value());
+    ObjectValue stored = ofPlugins.during(() -> writer.write(object, resource));
+    notApplicable
         .map(reason -> reason.replaceAll("\\s*\n\\s*", " "))
         .map("server-side apply, which Helm 4 and Flux use, rejects it: "::concat)
         .ifPresent(message -> report.add(object.problem(Severity.ERROR, "", message)));
-  }
-
-  private void checkPods(ManifestObject workload, WorkloadPod pod) {
-    Subject subject = new Subject(workload, pod.template());
-    AdmissionWarnings ofPlugins = new AdmissionWarnings();
-    // The warnings of the kind itself repeat those about the template.
-    ofPlugins.during(() -> dryRun(subject, workload.with(pod.pod())));
-    ofPlugins.all().stream()
-        .map(AdmissionWarnings.Warning::text)
-        .distinct()
-        .forEach(warning -> report.addWarning(subject, warning));
+    if (DeployTools.isTooLargeForClientSideApply(object)) {
+      report.add(
+          object.problem(
+              Severity.WARNING,
+              "",
+              "is too large for the annotation of client-side apply; use \"kubectl apply --server-side\""));
+    }
+    return stored;
   }
 
   /// @param header a warning of the response, which may be truncated
@@ -236,17 +246,5 @@ final class ManifestObjectValidator {
         .anyMatch(
             warning ->
                 warning.plugin().equals("pod-security") && warning.text().startsWith(header));
-  }
-
-  /// Reports why an object cannot be created, and returns the server's warnings.
-  private List<String> dryRun(Subject subject, ManifestObject object) {
-    try {
-      placeholders.createFor(subject, object);
-      client.dryRunCreate(
-          catalog.get().ofKind(object.type()).orElseThrow().address(), object.value());
-    } catch (ApiFailure e) {
-      report.addRejection(subject, e);
-    }
-    return client.takeWarnings();
   }
 }

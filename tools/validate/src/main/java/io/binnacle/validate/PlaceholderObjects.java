@@ -12,10 +12,8 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
-import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
-import io.binnacle.validate.ProblemCollector.Subject;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
@@ -27,12 +25,13 @@ import java.util.stream.Stream;
 /// Creates the objects that admission requires and the manifests lack, since the user's cluster may
 /// have them. Confined to one thread.
 final class PlaceholderObjects {
-  private static final String MARK = "binnacle.io/placeholder";
+  static final String MARK = "binnacle.io/placeholder";
 
   private final ManifestClient client;
   private final Supplier<ResourceCatalog> catalog;
   private final ProblemCollector report;
   private final Set<ObjectId> seen = new HashSet<>();
+  private final Set<ObjectId> placeholders = new HashSet<>();
 
   PlaceholderObjects(
       ManifestClient client, Supplier<ResourceCatalog> catalog, ProblemCollector report) {
@@ -41,7 +40,8 @@ final class PlaceholderObjects {
     this.report = report;
   }
 
-  void createFor(Subject subject, ManifestObject object) throws ApiFailure {
+  /// Returns the object without the fields that would have to match those of a placeholder.
+  ObjectValue createFor(Subject subject, ManifestObject object) throws ApiFailure {
     String namespace = Metadata.text(object.value(), "namespace");
     if (create("v1", "Namespace", new ObjectKey("", namespace), ObjectValue.empty())) {
       assume(
@@ -50,7 +50,7 @@ final class PlaceholderObjects {
           "Namespace " + FieldError.quote(namespace) + " exists and has no labels");
     }
     if (!object.is("Pod")) {
-      return;
+      return object.value();
     }
     ObjectValue spec = object.value().object("spec").orElse(ObjectValue.empty());
     String account =
@@ -67,11 +67,11 @@ final class PlaceholderObjects {
           "ServiceAccount " + FieldError.quote(account) + " exists");
     }
     String priority = spec.text("priorityClassName").orElse("");
-    ObjectValue priorityFields =
-        ObjectValue.of("value", Value.of(spec.integer("priority").orElse(0L)))
-            .with("preemptionPolicy", spec.get("preemptionPolicy").orElse(NullValue.NULL));
     if (create(
-        "scheduling.k8s.io/v1", "PriorityClass", new ObjectKey("", priority), priorityFields)) {
+        "scheduling.k8s.io/v1",
+        "PriorityClass",
+        new ObjectKey("", priority),
+        ObjectValue.of("value", Value.of(0)))) {
       assume(
           subject,
           "spec.priorityClassName",
@@ -88,9 +88,16 @@ final class PlaceholderObjects {
           "spec.runtimeClassName",
           "RuntimeClass " + FieldError.quote(runtime) + " exists");
     }
+    ObjectValue pod = object.value();
+    if (placeholders.contains(new ObjectId("PriorityClass", new ObjectKey("", priority)))) {
+      pod = pod.withoutAt("spec", "priority").withoutAt("spec", "preemptionPolicy");
+    }
+    return placeholders.contains(new ObjectId("RuntimeClass", new ObjectKey("", runtime)))
+        ? pod.withoutAt("spec", "overhead")
+        : pod;
   }
 
-  private static boolean isPlaceholder(ObjectValue stored) {
+  static boolean isPlaceholder(ObjectValue stored) {
     return stored.at("metadata", "annotations", MARK).isPresent();
   }
 
@@ -114,7 +121,7 @@ final class PlaceholderObjects {
     }
     Optional<ObjectValue> existing = client.requests().fetch(resource.get(), key, "");
     if (existing.isPresent()) {
-      return isPlaceholder(existing.get());
+      return isPlaceholder(existing.get()) && placeholders.add(new ObjectId(kind, key));
     }
     ObjectValue metadata =
         ObjectValue.builder()
@@ -131,6 +138,6 @@ final class PlaceholderObjects {
     client.restore(
         resource.get(),
         Metadata.withUid(placeholder, new UUID(0, seen.size()), Instant.EPOCH.toString()));
-    return true;
+    return placeholders.add(new ObjectId(kind, key));
   }
 }

@@ -1,14 +1,15 @@
 package io.binnacle.validate;
 
 import io.binnacle.manifests.ManifestLoader;
-import io.binnacle.manifests.ManifestObject;
 import io.binnacle.manifests.ManifestProblem;
 import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.model.Status;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,29 +26,24 @@ final class ProblemCollector {
 
   private final Set<ManifestProblem> problems = new LinkedHashSet<>();
 
+  private final BiFunction<Subject, String, Optional<String>> whyInconclusive;
+
+  /// Takes every rejection as an error.
+  ProblemCollector() {
+    this((_, _) -> Optional.empty());
+  }
+
+  /// @param whyInconclusive see [UnknownCluster#whyInconclusive]
+  ProblemCollector(BiFunction<Subject, String, Optional<String>> whyInconclusive) {
+    this.whyInconclusive = whyInconclusive;
+  }
+
   List<ManifestProblem> problems() {
     return List.copyOf(problems);
   }
 
   void add(ManifestProblem problem) {
     problems.add(problem);
-  }
-
-  /// What a request was about: an object of the manifests, or a Pod of its template.
-  ///
-  /// @param template the path of the template; empty for the object itself
-  record Subject(ManifestObject object, String template) {
-    static Subject of(ManifestObject object) {
-      return new Subject(object, "");
-    }
-
-    ManifestProblem problem(Severity severity, String field, String message) {
-      if (template.isEmpty()) {
-        return object.problem(severity, field, message);
-      }
-      return object.problem(
-          severity, field.isEmpty() ? template : template + "." + field, "its Pods: " + message);
-    }
   }
 
   void addRejection(Subject subject, ApiFailure failure) {
@@ -67,7 +63,10 @@ final class ProblemCollector {
   }
 
   private void addError(Subject subject, String field, String message) {
-    if (DEPENDS_ON_CLUSTER.matcher(message).find()) {
+    Optional<String> doubt = whyInconclusive.apply(subject, message);
+    if (doubt.isPresent()) {
+      add(subject.problem(Severity.INCOMPLETE, field, doubt.get() + ": " + message));
+    } else if (DEPENDS_ON_CLUSTER.matcher(message).find()) {
       add(
           subject.problem(
               Severity.UNCHECKED, field, "depends on the cluster's other objects: " + message));
@@ -82,11 +81,11 @@ final class ProblemCollector {
 
   void addWarning(Subject subject, String warning) {
     Matcher field = FIELD_OF_WARNING.matcher(warning);
-    add(
-        AdmissionPolicies.denial(warning)
-            .map(denial -> subject.problem(Severity.ERROR, "", denial))
-            .orElseGet(
-                () ->
+    AdmissionPolicies.denial(warning)
+        .ifPresentOrElse(
+            denial -> addError(subject, "", denial),
+            () ->
+                add(
                     subject.problem(
                         Severity.WARNING, field.lookingAt() ? field.group(1) : "", warning)));
   }

@@ -4,6 +4,7 @@ import io.binnacle.manifests.ManifestException;
 import io.binnacle.manifests.ManifestFiles;
 import io.binnacle.manifests.ManifestObject;
 import io.binnacle.manifests.ManifestProblem;
+import io.binnacle.manifests.ManifestProblem.Severity;
 import io.binnacle.spi.SpiException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,13 +16,16 @@ import java.util.List;
 public record ValidationInput(List<ManifestObject> objects, List<ManifestProblem> problems) {
   /// @param argument what messages call a path on the command line
   /// @throws SpiException if a path cannot be read or has no objects
-  public static ValidationInput read(String argument, List<Path> paths, InputStream standardInput)
+  public static ValidationInput read(
+      String argument, List<Path> paths, Exclusions exclusions, InputStream standardInput)
       throws SpiException {
     ManifestFiles files =
-        new ManifestFiles(standardInput, "kubectl", argument, /* isTrusted= */ false);
+        new ManifestFiles(
+            standardInput, "kubectl", argument, /* isTrusted= */ false, exclusions::skips);
     List<ManifestObject> objects = new ArrayList<>();
     List<ManifestProblem> problems = new ArrayList<>();
-    for (Path path : paths) {
+    boolean skipsAny = paths.stream().anyMatch(exclusions::skips);
+    for (Path path : paths.stream().filter(each -> !exclusions.skips(each)).toList()) {
       int earlier = problems.size();
       List<ManifestObject> found = files.read(path, problems::add);
       if (found.isEmpty() && problems.size() == earlier) {
@@ -32,11 +36,18 @@ public record ValidationInput(List<ManifestObject> objects, List<ManifestProblem
         }
         problems.add(ManifestProblem.warning(path, "contains no objects"));
       }
-      objects.addAll(found);
+      for (ManifestObject object : found) {
+        if (exclusions.skips(object)) {
+          skipsAny = true;
+        } else {
+          SopsFiles.readable(object, problems::add).ifPresent(objects::add);
+        }
+      }
     }
     if (!paths.isEmpty()
         && objects.isEmpty()
-        && problems.stream().noneMatch(ManifestProblem::isError)) {
+        && !skipsAny
+        && problems.stream().allMatch(problem -> problem.severity() == Severity.WARNING)) {
       throw new ManifestException(argument, "found no objects; specify YAML or JSON manifests");
     }
     return new ValidationInput(List.copyOf(objects), List.copyOf(problems));

@@ -1,62 +1,150 @@
 package io.binnacle.validate;
 
-import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.manifests.ExportedServices;
 import io.binnacle.manifests.ManifestClient;
 import io.binnacle.manifests.ManifestObject;
+import io.binnacle.manifests.ObjectId;
+import io.binnacle.spi.controller.ControllerClient;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /// Writes objects as an installation or an upgrade would, but stores nothing that makes the server
 /// connect to another one.
 final class ValidationWriter {
+  private static final ObjectValue AT_ONCE =
+      ObjectValue.builder()
+          .put("gracePeriodSeconds", 0)
+          .put("propagationPolicy", "Background")
+          .build();
+
   private final ManifestClient client;
   private final Map<String, ManifestObject> crds;
-  private final boolean isInstalled;
+  private final ProblemCollector report;
+
+  /// The installed objects, as they were exported and as they were written.
+  private final Map<ObjectId, ObjectValue> exported = new HashMap<>();
+
+  private final Map<ObjectId, ObjectValue> oldManifests = new HashMap<>();
 
   /// @param crds by the kind that they define
-  /// @param isInstalled whether the objects only set up the cluster for an upgrade
-  ValidationWriter(ManifestClient client, Map<String, ManifestObject> crds, boolean isInstalled) {
+  ValidationWriter(
+      ManifestClient client, Map<String, ManifestObject> crds, ProblemCollector report) {
     this.client = client;
     this.crds = crds;
-    this.isInstalled = isInstalled;
+    this.report = report;
   }
 
-  ObjectValue write(ManifestObject object, GroupVersionResource resource) throws ApiFailure {
-    ObjectValue value = AdmissionPolicies.withoutMutationOfCrds(object);
-    if (object.is("APIService.apiregistration.k8s.io") || needsConversion(object)) {
-      return client.dryRunCreate(resource, object.forApply());
+  /// Sets up the cluster for an upgrade. Exported objects must come before their manifests.
+  ///
+  /// @return empty for the manifest of an exported object
+  Optional<ObjectValue> install(ManifestObject object, GroupVersionResource resource)
+      throws ApiFailure {
+    ObjectId id = Footprint.idOf(object);
+    if (exported.containsKey(id)) {
+      oldManifests.put(id, object.value());
+      return Optional.empty();
     }
-    if (object.hasConversionWebhook()) {
-      client.dryRunCreate(resource, object.forApply());
-      value = value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
+    if (isNeverStored(object)) {
+      return Optional.of(client.dryRunCreate(resource, object.forApply()));
     }
-    ObjectKey key = new ObjectKey(Metadata.text(value, "namespace"), object.name());
-    boolean exists =
-        !key.name().isEmpty() && client.requests().fetch(resource, key, "").isPresent();
-    if (exists && object.isHelmHook()) {
-      return client.dryRunCreate(resource, object.forApply());
+    ManifestObject adapted = object.with(withoutBackends(object, resource));
+    boolean exists = makeRoom(object, resource);
+    ObjectValue stored = store(adapted, resource, exists);
+    if (object.isExported() && !exists) {
+      exported.put(id, object.value());
     }
-    if (isInstalled) {
-      return install(object.with(value), resource, exists);
+    return Optional.of(stored);
+  }
+
+  /// Installs or upgrades an object of the input, and reports what fails only with some clients.
+  ObjectValue write(ManifestObject written, GroupVersionResource resource) throws ApiFailure {
+    ManifestObject object = written.with(written.forApply());
+    if (isNeverStored(object)) {
+      return client.dryRunCreate(resource, object.value());
     }
-    ObjectValue stored = exists ? client.apply(resource, value) : client.create(resource, value);
+    ObjectValue value = withoutBackends(object, resource);
+    boolean exists = makeRoom(object, resource);
+    ObjectId id = Footprint.idOf(object);
+    ObjectValue export = exported.get(id);
+    ObjectValue stored;
+    if (!exists) {
+      stored = client.create(resource, value);
+    } else if (export == null || DeployTools.isNeverUpdated(object)) {
+      stored = client.apply(resource, value);
+    } else {
+      stored =
+          new ExportedUpgrade(client, resource, report)
+              .apply(object.with(value), export, Optional.ofNullable(oldManifests.get(id)));
+    }
     Optional<ObjectValue> copy = AdmissionPolicies.warningCopy(object);
-    if (copy.isPresent() && !key.name().isEmpty()) {
+    if (copy.isPresent() && !object.name().isEmpty()) {
       client.apply(resource, copy.get());
     }
     return stored;
   }
 
+  private boolean isNeverStored(ManifestObject object) {
+    return object.is("APIService.apiregistration.k8s.io") || needsConversion(object);
+  }
+
+  private ObjectValue withoutBackends(ManifestObject object, GroupVersionResource resource)
+      throws ApiFailure {
+    ObjectValue value = AdmissionPolicies.withoutMutationOfCrds(object);
+    if (!object.hasConversionWebhook()) {
+      return value;
+    }
+    client.dryRunCreate(resource, object.forApply());
+    return value.withAt(ObjectValue.of("strategy", Value.of("None")), "spec", "conversion");
+  }
+
+  /// Deletes a placeholder of the object, or a predecessor that is not updated.
+  ///
+  /// @return whether the object still exists
+  private boolean makeRoom(ManifestObject object, GroupVersionResource resource) throws ApiFailure {
+    ControllerClient requests = client.requests();
+    ObjectKey key = Footprint.idOf(object).key();
+    Optional<ObjectValue> existing =
+        key.name().isEmpty() ? Optional.empty() : requests.fetch(resource, key, "");
+    boolean isPlaceholder = existing.filter(PlaceholderObjects::isPlaceholder).isPresent();
+    // These would take other objects with them.
+    if (existing.isEmpty() || object.is("Namespace") || object.isCrd()) {
+      if (isPlaceholder) {
+        requests.patch(
+            resource, key, "", removalOf("metadata", "annotations", PlaceholderObjects.MARK));
+      }
+      return existing.isPresent();
+    }
+    if (!isPlaceholder && !DeployTools.isNeverUpdated(object)) {
+      return true;
+    }
+    // No controller would remove them.
+    if (!existing.get().items("metadata", "finalizers").isEmpty()) {
+      requests.patch(resource, key, "", removalOf("metadata", "finalizers"));
+    }
+    requests.delete(resource, key, AT_ONCE);
+    return false;
+  }
+
+  private static Patch removalOf(String... path) {
+    return Patch.merge(ObjectValue.empty().withAt(NullValue.NULL, path));
+  }
+
   /// Uses server-side apply, so that the upgrade removes the fields that it omits.
-  private ObjectValue install(ManifestObject object, GroupVersionResource resource, boolean exists)
+  private ObjectValue store(ManifestObject object, GroupVersionResource resource, boolean exists)
       throws ApiFailure {
     if (object.isExported() && !exists) {
+      if (object.is("ResourceQuota")) {
+        // Admission would enforce the status, in addition to QuotaCheck.
+        return client.restore(resource, object.value().without("status"));
+      }
       return object.is("Service")
           ? new ExportedServices(client, _ -> {}).restore(object.value())
           : client.restore(resource, object.value());

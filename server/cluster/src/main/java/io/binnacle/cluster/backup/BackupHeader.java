@@ -82,10 +82,15 @@ public record BackupHeader(
     return encoded.array();
   }
 
+  /// Whether a file that starts with these bytes is a backup.
+  public static boolean startsBackup(byte[] start) {
+    return start.length >= FIXED_BYTES
+        && Arrays.equals(start, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
+  }
+
   static ParsedHeader read(InputStream in) throws IOException {
     byte[] fixed = in.readNBytes(FIXED_BYTES);
-    if (fixed.length < FIXED_BYTES
-        || !Arrays.equals(fixed, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+    if (!startsBackup(fixed)) {
       throw BackupException.damaged("it is not a Binnacle backup");
     }
     ByteBuffer numbers = ByteBuffer.wrap(fixed, MAGIC.length, 4);

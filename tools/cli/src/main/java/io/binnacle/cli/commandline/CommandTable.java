@@ -115,7 +115,8 @@ final class CommandTable {
     return command(
             "validate",
             "Check manifests as an API server would, without a cluster. --kubernetes-version can be"
-                + " a comma-separated list or all. Exits with 1 if there are errors.",
+                + " a comma-separated list or all. Exits with 1 if there are errors, and"
+                + " with 3 if an object cannot be checked.",
             CommandSettings.VALIDATE,
             ValidateCommand::run,
             ValidateCommand.PARAMETERS)

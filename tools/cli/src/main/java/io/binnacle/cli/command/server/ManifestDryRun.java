@@ -37,6 +37,7 @@ final class ManifestDryRun {
           Setting.ADMISSION.enable,
           Setting.ADMISSION.disable,
           Setting.ADMISSION.configFile,
+          Setting.MAX_OBJECT_SIZE,
           Setting.SERVICE_CLUSTER_IP_RANGE,
           Setting.SERVICE_NODE_PORT_RANGE);
 

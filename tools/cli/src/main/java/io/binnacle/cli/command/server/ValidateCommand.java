@@ -8,19 +8,23 @@ import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.cluster.FormatFlag;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.kernel.plugin.PluginRegistry;
 import io.binnacle.manifests.StartupManifests;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.settings.Configuration;
 import io.binnacle.settings.Setting;
+import io.binnacle.settings.server.EnabledExtensions;
 import io.binnacle.settings.server.KubernetesSettings;
 import io.binnacle.spi.SpiException;
+import io.binnacle.validate.Exclusions;
 import io.binnacle.validate.ManifestValidation;
 import io.binnacle.validate.ValidationInput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /// Checks manifests against a temporary server for each selected Kubernetes version.
@@ -28,6 +32,9 @@ public final class ValidateCommand {
   private static final String PATH = "PATH";
   private static final String FROM = "--from";
   private static final String NAMESPACE = "--namespace";
+  private static final String SKIP_KIND = "--skip-kind";
+  private static final String SKIP_FILE = "--skip-file";
+  private static final String ALLOW_INCOMPLETE = "--allow-incomplete";
 
   public static final List<Parameter> PARAMETERS =
       List.of(
@@ -36,6 +43,16 @@ public final class ValidateCommand {
               FROM, "OLD", "Manifests that the cluster already has, to check an upgrade."),
           Parameter.flag(NAMESPACE, "NAME", "Namespace of objects that specify none.", "default")
               .withShortName("-n"),
+          Parameter.repeatable(
+              SKIP_KIND,
+              "KIND",
+              "Leave out objects of this kind, such as Secret or Certificate.cert-manager.io."),
+          Parameter.repeatable(
+              SKIP_FILE,
+              "GLOB",
+              "Leave out files, directories and Helm templates whose paths end like this."),
+          Parameter.toggle(
+              ALLOW_INCOMPLETE, "Exit with 0 instead of 3 if an object cannot be checked."),
           FormatFlag.PARAMETER);
 
   public static final List<Setting<?>> SETTINGS =
@@ -48,9 +65,11 @@ public final class ValidateCommand {
     Configuration configuration = call.configuration();
     boolean isJson = FormatFlag.isJson(arguments);
     checkUsage(call);
-    ValidationInput input = read(PATH, arguments.words(PATH));
-    ValidationInput installed = read(FROM, arguments.list(FROM));
-    ValidationResult result = new ValidationResult(input.objects().size());
+    Exclusions exclusions = exclusions(arguments);
+    ValidationInput input = read(PATH, arguments.words(PATH), exclusions);
+    ValidationInput installed = read(FROM, arguments.list(FROM), exclusions);
+    ValidationResult result =
+        new ValidationResult(input.objects().size(), arguments.isTrue(ALLOW_INCOMPLETE));
     try (PluginRegistry plugins = call.loadPlugins()) {
       for (KubernetesRelease release : KubernetesSettings.releases(configuration)) {
         KubernetesApi kubernetes =
@@ -59,9 +78,13 @@ public final class ValidateCommand {
                     .resolve(release, call::warn));
         try (ValidationServer server =
             ManifestDryRun.startForValidation(configuration, kubernetes, plugins)) {
-          result.add(
-              release.toString(),
-              ManifestValidation.run(server, installed, input, arguments.get(NAMESPACE)));
+          ManifestValidation.Options options =
+              new ManifestValidation.Options(
+                  arguments.get(NAMESPACE),
+                  configuration.isSet(Setting.SERVICE_CLUSTER_IP_RANGE),
+                  EnabledExtensions.of(configuration)
+                      .isEnabled(ExtensionPoint.ADMISSION, "resource-quota"));
+          result.add(release.toString(), ManifestValidation.run(server, installed, input, options));
         }
       }
     }
@@ -70,7 +93,21 @@ public final class ValidateCommand {
     } else {
       result.toLines().forEach(call::print);
     }
-    return result.isValid() ? ExitStatus.CLEAN : ExitStatus.FAILURE;
+    if (result.exitStatus() == ExitStatus.UNCHECKED) {
+      call.warn(
+          "not every object could be checked; supply what is missing, leave objects out with %s or %s, or add %s"
+              .formatted(SKIP_KIND, SKIP_FILE, ALLOW_INCOMPLETE));
+    }
+    return result.exitStatus();
+  }
+
+  private static Exclusions exclusions(Arguments arguments) throws ConfigurationException {
+    try {
+      return new Exclusions(arguments.list(SKIP_KIND), arguments.list(SKIP_FILE));
+    } catch (PatternSyntaxException e) {
+      throw new ConfigurationException(
+          SKIP_FILE, "\"" + e.getPattern() + "\" is not a glob: " + e.getDescription());
+    }
   }
 
   private static void checkUsage(CommandCall call) throws ConfigurationException {
@@ -93,7 +130,8 @@ public final class ValidateCommand {
     }
   }
 
-  private static ValidationInput read(String argument, List<String> words) throws SpiException {
+  private static ValidationInput read(String argument, List<String> words, Exclusions exclusions)
+      throws SpiException {
     List<Path> paths = new ArrayList<>();
     for (String word : words) {
       if (word.isEmpty()) {
@@ -101,6 +139,6 @@ public final class ValidateCommand {
       }
       paths.add(Arguments.parsePath(argument, word));
     }
-    return ValidationInput.read(argument, paths, System.in);
+    return ValidationInput.read(argument, paths, exclusions, System.in);
   }
 }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.value.TextLists;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.manifests.ManifestProblem;
 import io.binnacle.manifests.ManifestProblem.Severity;
+import io.binnacle.process.ExitStatus;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,7 +24,10 @@ final class ValidationResult {
   private final List<String> versions = new ArrayList<>();
   private final Map<ManifestProblem, Set<String>> versionsByProblem = new LinkedHashMap<>();
 
-  ValidationResult(int objects) {
+  private final boolean allowsIncomplete;
+
+  ValidationResult(int objects, boolean allowsIncomplete) {
+    this.allowsIncomplete = allowsIncomplete;
     this.objects = objects;
   }
 
@@ -35,20 +38,32 @@ final class ValidationResult {
             versionsByProblem.computeIfAbsent(problem, _ -> new LinkedHashSet<>()).add(version));
   }
 
-  boolean isValid() {
-    return count(Severity.ERROR) == 0;
+  int exitStatus() {
+    if (count(Severity.ERROR) > 0) {
+      return ExitStatus.FAILURE;
+    }
+    return allowsIncomplete || count(Severity.INCOMPLETE) == 0
+        ? ExitStatus.CLEAN
+        : ExitStatus.UNCHECKED;
+  }
+
+  private String verdict() {
+    if (count(Severity.ERROR) > 0) {
+      return "invalid";
+    }
+    return count(Severity.INCOMPLETE) == 0 ? "valid" : "incomplete";
   }
 
   List<String> toLines() {
     String summary =
         "%s for Kubernetes %s: %s, %s, %s, %d unchecked"
             .formatted(
-                isValid() ? "valid" : "invalid",
+                verdict(),
                 String.join(", ", versions),
                 counted(objects, "object"),
                 counted(count(Severity.ERROR), "error"),
                 counted(count(Severity.WARNING), "warning"),
-                count(Severity.UNCHECKED));
+                count(Severity.UNCHECKED) + count(Severity.INCOMPLETE));
     return Stream.concat(sorted().map(this::line), Stream.of(summary)).toList();
   }
 
@@ -69,7 +84,8 @@ final class ValidationResult {
 
   ObjectValue toJson() {
     return ObjectValue.builder()
-        .put("valid", Value.of(isValid()))
+        .put("valid", exitStatus() == ExitStatus.CLEAN)
+        .put("complete", count(Severity.INCOMPLETE) == 0)
         .put("kubernetesVersions", TextLists.of(versions))
         .put("objects", objects)
         .put("problems", new ListValue(sorted().map(this::json).toList()))
@@ -109,7 +125,11 @@ final class ValidationResult {
   }
 
   private static String severity(ManifestProblem problem) {
-    return problem.severity().name().toLowerCase(Locale.ROOT);
+    return switch (problem.severity()) {
+      case ERROR -> "error";
+      case WARNING -> "warning";
+      case UNCHECKED, INCOMPLETE -> "unchecked";
+    };
   }
 
   private static String counted(long count, String noun) {

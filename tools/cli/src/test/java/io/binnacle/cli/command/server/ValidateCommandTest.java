@@ -60,7 +60,13 @@ class ValidateCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"fields.yaml,1", "admission.yaml,1", "uninstallable.yaml,1", "incomplete.yaml,0"})
+  @CsvSource({
+    "fields.yaml,1",
+    "admission.yaml,1",
+    "uninstallable.yaml,1",
+    "dependents.yaml,1",
+    "incomplete.yaml,3"
+  })
   void reportsEveryProblemAtItsLine(String name, int status) throws Exception {
     CommandRun run = validate(resource(name));
 
@@ -68,12 +74,70 @@ class ValidateCommandTest {
     assertThat(run.status()).isEqualTo(status);
   }
 
-  @Test
-  void anUpgradeFindsWhatCannotChange() throws Exception {
-    Path next = resource("new.yaml");
-    Path old = resource("old.yaml");
+  @ParameterizedTest
+  @CsvSource({
+    "new.yaml,old.yaml",
+    "after-export.yaml,exported.yaml",
+    "quota-new.yaml,quota-old.yaml"
+  })
+  void anUpgradeStartsFromTheOldObjects(String next, String old) throws Exception {
+    assertMarkedProblems(
+        validate(resource(next), "--from", resource(old)), resource(next), resource(old));
+  }
 
-    assertMarkedProblems(validate(next, "--from", old), next, old);
+  @Test
+  void quotasCountOnlyIfTheirPluginIsEnabled() {
+    CommandRun run =
+        validate(
+            resource("quota-new.yaml"),
+            "--from",
+            resource("quota-old.yaml"),
+            "--disable-admission-plugins=ResourceQuota");
+
+    assertThat(run.out()).startsWith("valid").hasLineCount(1);
+  }
+
+  @Test
+  void anExportIsValidWithoutWhatItsClusterHasAdded() {
+    assertThat(validate(resource("exported.yaml")).out()).startsWith("valid").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--output=text, 3, incomplete",
+    "--allow-incomplete, 0, incomplete",
+    "--skip-kind=site, 0, valid",
+    "--skip-kind=Site.example.org, 3, incomplete"
+  })
+  void anObjectWithoutAVerdictHasItsOwnExitCode(String flag, int status, String verdict)
+      throws Exception {
+    String site = "{apiVersion: example.com/v1, kind: Site, metadata: {name: a}}";
+
+    CommandRun run = validate(Files.writeString(folder.resolve("a.yaml"), site), flag);
+
+    assertThat(run.status()).isEqualTo(status);
+    assertThat(run.out().lines().toList().getLast()).startsWith(verdict + " for Kubernetes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "300000, 1536Ki, 0, kubectl apply --server-side",
+    "2000000, 1536Ki, 1, request is too large",
+    "2000000, 3Mi, 0, kubectl apply --server-side"
+  })
+  void aLargeObjectFailsWithSomeOrAllClients(int size, String limit, int status, String message)
+      throws Exception {
+    String pod =
+        "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, args: [%s]}]}}";
+
+    CommandRun run =
+        validate(
+            Files.writeString(folder.resolve("a.yaml"), pod.formatted("x".repeat(size))),
+            "--max-object-size",
+            limit);
+
+    assertThat(run.out()).contains(message);
+    assertThat(run.status()).isEqualTo(status);
   }
 
   @Test
@@ -143,6 +207,7 @@ class ValidateCommandTest {
         "FILE /dev/null | did the command that writes it fail?",
         "- --from - | only once",
         "FILE --from= | --from: must not be empty",
+        "FILE --skip-file [a | is not a glob",
         "FILE --manifests FILE | has no effect here",
         "FILE --kubernetes-version 1.20 | is not served",
       })

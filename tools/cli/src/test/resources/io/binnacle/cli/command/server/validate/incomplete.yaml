@@ -36,7 +36,7 @@ spec:
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: default, labels: {a: b}}}
 ---
-{apiVersion: v1, kind: ResourceQuota, metadata: {name: a}, spec: {hard: {pods: 5}}} # unchecked: not counted
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: a}, spec: {hard: {pods: 5}}} # unchecked: assuming that no other objects count
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor # unchecked: the input has no CRD for ServiceMonitor.monitoring.coreos.com
