@@ -145,6 +145,13 @@ class DashboardTest {
   }
 
   @Test
+  void aNamespaceThatDoesNotExistIsNotFreeOfProblems() {
+    Answer answer = server.get("/binnacle/ui/api/problems?namespace=typo");
+    assertThat(answer.code()).isEqualTo(404);
+    assertThat(answer.body().text("message")).contains("namespaces \"typo\" not found");
+  }
+
+  @Test
   void aChainReadsEachRevisionOnce() {
     String maps = "/api/v1/namespaces/default/configmaps";
     String chain = "/binnacle/ui/api/chain?resource=configmaps&namespace=default&name=polled";

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param loopsUntil if the container still runs at this time, the crash loop is over
 /// @param recentUntil after this time, the crash is no longer mentioned
 record Crash(
+    String container,
     String description,
     Optional<Instant> time,
     Optional<Instant> loopStart,
@@ -63,6 +64,7 @@ record Crash(
             .map(time -> time.isBefore(created) ? created : time);
     return Optional.of(
         new Crash(
+            container.text("name").orElse(""),
             PodHealth.describeExit(container, last.get()),
             end,
             loopStart.or(() -> Timestamps.creation(pod)),
@@ -86,6 +88,11 @@ record Crash(
       total = total.plus(run).plus(delay);
     }
     return total.plus(run.plus(LONGEST_DELAY).multipliedBy(left));
+  }
+
+  /// Whether the container has not been restarted yet.
+  boolean isDown() {
+    return loopsUntil.equals(Instant.MAX);
   }
 
   boolean isLooping(Instant now) {

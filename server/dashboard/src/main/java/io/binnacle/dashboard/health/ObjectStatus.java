@@ -66,6 +66,11 @@ public final class ObjectStatus {
     return new ObjectStatus(verdict, crash, /* isDeleting= */ false);
   }
 
+  /// Returns the container whose failure or crash the health of a Pod describes.
+  public static Optional<String> describedContainer(ObjectValue pod) {
+    return PodHealth.describedContainer(pod);
+  }
+
   public boolean isDeleting() {
     return isDeleting;
   }

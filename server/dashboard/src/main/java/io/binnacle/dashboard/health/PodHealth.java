@@ -53,7 +53,18 @@ final class PodHealth {
     }
     return containers(pod).stream()
         .flatMap(container -> Crash.of(pod, container).stream())
-        .max(Comparator.comparing(Crash::loopsUntil).thenComparing(Crash::recentUntil));
+        .max(
+            Comparator.comparing(Crash::loopsUntil)
+                // Of the containers that are down, the health describes the first.
+                .thenComparing(crash -> crash.isDown() ? Instant.MAX : crash.recentUntil()));
+  }
+
+  static Optional<String> describedContainer(ObjectValue pod) {
+    return containers(pod).stream()
+        .filter(container -> failure(container).isPresent())
+        .findFirst()
+        .flatMap(container -> container.text("name"))
+        .or(() -> lastCrash(pod).map(Crash::container));
   }
 
   private static List<ObjectValue> containers(ObjectValue pod) {
@@ -108,9 +119,7 @@ final class PodHealth {
   }
 
   private static Verdict failing(ObjectValue pod, ObjectValue container, Health health) {
-    if (Crash.of(pod, container)
-        .filter(crash -> crash.loopsUntil().equals(Instant.MAX))
-        .isPresent()) {
+    if (Crash.of(pod, container).filter(Crash::isDown).isPresent()) {
       // The crash provides the symptom.
       return Verdict.of(health);
     }

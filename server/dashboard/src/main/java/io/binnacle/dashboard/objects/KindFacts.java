@@ -23,17 +23,22 @@ public sealed interface KindFacts {
           "lastTimestamp",
           "message",
           "metadata.creationTimestamp",
+          "metadata.name",
           "reason",
           "series",
           "spec.containers.ports",
           "spec.defaultBackend.service",
           "spec.initContainers.ports",
           "spec.initContainers.restartPolicy",
+          "spec.nodeName",
           "spec.ports",
           "spec.rules.http.paths.backend.service",
           "spec.selector",
           "spec.storageClassName",
           "spec.type",
+          "spec.volumes.ephemeral",
+          "spec.volumes.name",
+          "spec.volumes.persistentVolumeClaim",
           "status",
           "type",
           "volumeBindingMode");
@@ -66,8 +71,13 @@ public sealed interface KindFacts {
     }
   }
 
-  /// A Pod that has named ports.
-  record Pod(List<NamedPort> ports) implements KindFacts {}
+  /// A Pod that has named ports, or waits for a Node and has PVCs.
+  ///
+  /// @param claims the names of its PVCs; empty once it has a Node
+  record Pod(List<NamedPort> ports, List<String> claims) implements KindFacts {}
+
+  /// A Pod that has succeeded or failed, and is no endpoint of a Service.
+  record FinishedPod() implements KindFacts {}
 
   /// @param selector empty if the Service selects no Pods
   /// @param targets the `targetPort`s that are names
@@ -93,10 +103,10 @@ public sealed interface KindFacts {
     long bytesPerItem = 128;
     return bytesPerItem
         * switch (facts) {
-          case Pod pod -> pod.ports().size();
+          case Pod pod -> pod.ports().size() + pod.claims().size();
           case Service service -> service.targets().size() + service.ports().size();
           case Ingress ingress -> ingress.backends().size();
-          case None _, Event _, Claim _, StorageClass _, CronJob _ -> 0;
+          case None _, FinishedPod _, Event _, Claim _, StorageClass _, CronJob _ -> 0;
         };
   }
 
@@ -117,6 +127,10 @@ public sealed interface KindFacts {
   }
 
   private static KindFacts pod(ObjectValue pod) {
+    if (pod.hasTextAt("Succeeded", "status", "phase")
+        || pod.hasTextAt("Failed", "status", "phase")) {
+      return new FinishedPod();
+    }
     Stream<ObjectValue> sidecars =
         pod.objects("spec", "initContainers").stream()
             .filter(container -> container.hasTextAt("Always", "restartPolicy"));
@@ -125,7 +139,20 @@ public sealed interface KindFacts {
             .flatMap(container -> container.objects("ports").stream())
             .flatMap(port -> NamedPort.of(port, "name"))
             .toList();
-    return ports.isEmpty() ? NONE : new Pod(ports);
+    List<String> claims = pod.text("spec", "nodeName").isPresent() ? List.of() : claims(pod);
+    return ports.isEmpty() && claims.isEmpty() ? NONE : new Pod(ports, claims);
+  }
+
+  private static List<String> claims(ObjectValue pod) {
+    String ephemeralPrefix = pod.text("metadata", "name").orElse("") + "-";
+    return pod.objects("spec", "volumes").stream()
+        .flatMap(
+            volume ->
+                (volume.has("ephemeral")
+                        ? volume.text("name").map(ephemeralPrefix::concat)
+                        : volume.text("persistentVolumeClaim", "claimName"))
+                    .stream())
+        .toList();
   }
 
   private static KindFacts service(ObjectValue service) {

@@ -3,6 +3,7 @@ package io.binnacle.dashboard.pods;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.binnacle.apimachinery.diff.Excerpt;
 import io.binnacle.apimachinery.table.HumanDuration;
+import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /// A container whose log may explain why its Pod is unhealthy.
 ///
 /// @param isPrevious whether the run before the current one has failed
-record FailingContainer(
+public record FailingContainer(
     String namespace,
     String pod,
     String container,
@@ -28,7 +29,7 @@ record FailingContainer(
   private static final Duration RECENT_START = Duration.ofMinutes(5);
 
   /// The one whose log is most likely to help comes first.
-  enum Failure {
+  public enum Failure {
     EXITED,
     NOT_READY
   }
@@ -38,12 +39,16 @@ record FailingContainer(
     this(pod.namespace(), pod.name(), container, failure, isPrevious, restarts);
   }
 
-  /// Returns nothing if no container has run, as with an image that cannot be pulled.
-  static Optional<FailingContainer> of(ObjectKey key, ObjectValue pod, Instant now) {
+  /// Returns nothing if no container has run, as with an image that cannot be pulled. Prefers the
+  /// container that the Pod's health describes.
+  public static Optional<FailingContainer> of(ObjectKey key, ObjectValue pod, Instant now) {
+    Optional<String> described = ObjectStatus.describedContainer(pod);
     return Stream.of("initContainerStatuses", "containerStatuses")
         .flatMap(list -> pod.objects("status", list).stream())
         .flatMap(status -> ofStatus(key, status, now).stream())
-        .min(Comparator.comparing(FailingContainer::failure));
+        .min(
+            Comparator.comparing(FailingContainer::failure)
+                .thenComparing(each -> !described.equals(Optional.of(each.container()))));
   }
 
   private static Optional<FailingContainer> ofStatus(

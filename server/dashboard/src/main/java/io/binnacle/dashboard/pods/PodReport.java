@@ -42,7 +42,11 @@ public record PodReport(
   private static final int BYTES_PER_POD = 128;
 
   private static final PartialJsonReader STATUSES =
-      PartialJsonReader.only("status.initContainerStatuses", "status.containerStatuses");
+      PartialJsonReader.only(
+          "spec.restartPolicy",
+          "status.phase",
+          "status.initContainerStatuses",
+          "status.containerStatuses");
 
   private static final Comparator<Judged> WORST_FIRST =
       Comparator.comparing(Judged::isFirstWithReason)
@@ -67,14 +71,16 @@ public record PodReport(
             .sorted(WORST_FIRST.thenComparing(Judged::summary, NEWEST_FIRST))
             .toList();
     String namespace = related.root().key().namespace();
+    List<ProblemReport> causes =
+        Problems.among(objects, namespace, related.possibleCauses(), MAX_CAUSES, now);
     return new PodReport(
         pods.size(),
         pods.stream().filter(pod -> isProblem(pod.health())).count(),
-        Problems.among(objects, namespace, related.possibleCauses(), MAX_CAUSES, now),
+        causes,
         shown.stream().map(pod -> row(pod.summary(), now)).toList(),
         PodImages.of(objects, related.ownedPods()),
         related.forbidden(),
-        failingContainer(objects, shown, now),
+        failingContainer(objects, shown, causes, now),
         localContainers(objects, shown));
   }
 
@@ -113,14 +119,16 @@ public record PodReport(
     return new Row(pod.linkWithHealth(now), pod.node().orElse(""), pod.created());
   }
 
-  /// Prefers a crash, and then the newest Pod. The order of the rows changes with each restart, and
-  /// must not decide.
+  /// Prefers a crash, then a Pod that a cause quotes, and then the newest Pod. The order of the
+  /// rows changes with each restart, and must not decide.
   private static Optional<FailingContainer> failingContainer(
-      UserObjects objects, List<Judged> pods, Instant now) {
+      UserObjects objects, List<Judged> pods, List<ProblemReport> causes, Instant now) {
+    Comparator<ObjectSummary> quotedFirst =
+        Comparator.comparing(pod -> causes.stream().noneMatch(cause -> cause.quotes(pod.link())));
     return pods.stream()
         .filter(pod -> pod.health().level() != Health.Level.OK)
         .map(Judged::summary)
-        .sorted(NEWEST_FIRST.thenComparing(ObjectSummary::key))
+        .sorted(quotedFirst.thenComparing(NEWEST_FIRST).thenComparing(ObjectSummary::key))
         .flatMap(pod -> FailingContainer.of(pod.key(), objects.read(pod, STATUSES), now).stream())
         .min(Comparator.comparing(FailingContainer::failure));
   }

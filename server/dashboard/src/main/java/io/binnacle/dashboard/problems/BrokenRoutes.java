@@ -38,7 +38,11 @@ final class BrokenRoutes {
   private Optional<Symptom> ofService(ObjectSummary object, KindFacts.Service service) {
     if (selectedPods.lacksPods(object)) {
       String labels = LabelSelector.ofLabels(service.selector()).toString();
-      return Optional.of(symptom(object, "NoMatchingPods", "no Pod has the labels " + labels));
+      return Optional.of(
+          selectedPods.hasFinishedPods(object)
+              ? symptom(
+                  object, "NoRunningPods", "all Pods with the labels " + labels + " have finished")
+              : symptom(object, "NoMatchingPods", "no Pod has the labels " + labels));
     }
     return selectedPods
         .missingPort(object)

@@ -40,6 +40,12 @@ final class Causes {
   /// By the ID of their problem.
   private final Map<String, List<Sighting>> groups = new LinkedHashMap<>();
 
+  /// By the UID of the Pod that waits for it.
+  private final Map<String, Symptoms.Blocker> blockers = new HashMap<>();
+
+  /// The UIDs of the PVCs that are part of the problem of a Pod.
+  private final Set<String> blockingClaims = new HashSet<>();
+
   private int startingPods;
 
   /// @param owners from the nearest to the top
@@ -99,6 +105,13 @@ final class Causes {
     }
     if ((!isQuiet || symptom.role() == Role.SHORTFALL) && !isCountOfReplicaSet(sighting)) {
       sightings.add(sighting);
+      symptoms
+          .blockerOf(object, symptom)
+          .ifPresent(
+              blocker -> {
+                blockers.put(object.uid(), blocker);
+                blockingClaims.add(blocker.claim().uid());
+              });
     }
   }
 
@@ -131,7 +144,9 @@ final class Causes {
       return;
     }
     Sighting sighting =
-        onFailedNode(seen).orElse(new Sighting(seen.object(), symptom, seen.owners()));
+        onFailedNode(seen)
+            .or(() -> ofBlocker(seen))
+            .orElse(new Sighting(seen.object(), symptom, seen.owners()));
     levels.merge(seen.object().uid(), symptom.level(), Health.Level::orWorse);
     Health.Level level = symptom.level().orWorse(levelOfOwners(seen));
     seen.owners().forEach(owner -> levels.merge(owner.uid(), level, Health.Level::orWorse));
@@ -150,8 +165,16 @@ final class Causes {
     return switch (sighting.symptom().role()) {
       case CONSEQUENCE -> withFailingDependents.contains(uid);
       case SHORTFALL -> withFailingDependents.contains(uid) || withChangingDependents.contains(uid);
-      case CAUSE, WAIT, ASIDE, ATTEMPT -> false;
+      case CAUSE, WAIT -> blockingClaims.contains(uid);
+      case ASIDE, ATTEMPT -> false;
     };
+  }
+
+  /// The row of a Pod that waits for a PVC has the Pod's top owner, and links to the PVC.
+  private Optional<Sighting> ofBlocker(Sighting pod) {
+    List<ObjectSummary> owners = pod.owners().isEmpty() ? List.of(pod.object()) : pod.owners();
+    return Optional.ofNullable(blockers.get(pod.object().uid()))
+        .map(blocker -> new Sighting(blocker.claim(), blocker.symptom(), owners));
   }
 
   /// A Pod that waits for the kubelet of a failed Node is part of that Node's problem.
@@ -187,6 +210,8 @@ final class Causes {
             .filter(
                 each -> each.object().resource().kind().equals(example.object().resource().kind()))
             .toList();
+    // Several Pods can wait for one PVC.
+    int count = (int) alike.stream().map(each -> each.object().uid()).distinct().count();
     return new Problem(
         id,
         symptom.level().orWorse(levelOfOwners(example)),
@@ -198,7 +223,7 @@ final class Causes {
             .flatMap(each -> each.symptom().since().stream())
             .min(Instant::compareTo),
         example.top(),
-        Optional.of(new Problem.Affected(example.object(), alike.size()))
+        Optional.of(new Problem.Affected(example.object(), count))
             .filter(_ -> !example.owners().isEmpty()),
         alike.stream().mapToLong(each -> each.object().status().at(now).restarts()).sum(),
         /* parts= */ List.of());

@@ -16,6 +16,7 @@ final class Inventory {
   static final String NODES = "nodes";
   static final String NAMESPACES = "namespaces";
   static final String SERVICES = "services";
+  static final String CLAIMS = "persistentvolumeclaims";
   static final String EVENTS = "events";
   static final String STORAGE_CLASSES = "storageclasses.storage.k8s.io";
 
@@ -49,7 +50,7 @@ final class Inventory {
     switch (resource) {
       case NODES, NAMESPACES, STORAGE_CLASSES ->
           byKey.computeIfAbsent(resource, _ -> new HashMap<>()).put(object.key(), object);
-      case SERVICES -> {
+      case SERVICES, CLAIMS -> {
         byKey.computeIfAbsent(resource, _ -> new HashMap<>()).put(object.key(), object);
         owners.put(object.uid(), object);
       }
@@ -89,6 +90,10 @@ final class Inventory {
 
   Optional<ObjectSummary> findService(String namespace, String name) {
     return find(SERVICES, new ObjectKey(namespace, name));
+  }
+
+  Optional<ObjectSummary> findClaim(String namespace, String name) {
+    return find(CLAIMS, new ObjectKey(namespace, name));
   }
 
   private Optional<ObjectSummary> find(String resource, ObjectKey key) {

@@ -27,4 +27,9 @@ public record ProblemReport(
     List<ProblemReport> examples) {
 
   record Affected(int count, ObjectLink example) {}
+
+  /// Whether the message is that of this object.
+  public boolean quotes(ObjectLink link) {
+    return affected.map(Affected::example).orElse(object).equals(link);
+  }
 }

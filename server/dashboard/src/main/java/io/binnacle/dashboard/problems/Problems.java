@@ -1,11 +1,13 @@
 package io.binnacle.dashboard.problems;
 
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.dashboard.health.Category;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.ObjectKey;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,7 +28,7 @@ public final class Problems {
       Set.of(
           "apiservices.apiregistration.k8s.io",
           Inventory.EVENTS,
-          "persistentvolumeclaims",
+          Inventory.CLAIMS,
           Inventory.SERVICES);
 
   /// @param forbidden the resources that the user may not list, so that problems may be missed
@@ -45,7 +47,13 @@ public final class Problems {
   /// included for any namespace, except the other Namespaces and the Nodes without its Pods.
   ///
   /// @param namespace empty for all namespaces
+  /// @throws ApiException 404 if the user can see that the namespace does not exist
   public static Overview find(UserObjects objects, String namespace, Instant now) {
+    ResourceDefinition namespaces = objects.resource(Inventory.NAMESPACES);
+    ObjectKey key = new ObjectKey("", namespace);
+    if (!namespace.isEmpty() && objects.may("get", namespaces, key)) {
+      objects.getOrThrow(namespaces, key);
+    }
     Inventory inventory = inventory(objects, namespace);
     List<String> forbidden =
         objects.resources().stream()

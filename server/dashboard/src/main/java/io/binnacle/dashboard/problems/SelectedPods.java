@@ -49,6 +49,7 @@ final class SelectedPods {
     private final LabelSelector selector;
     private final Set<NamedPort> missingPorts = new TreeSet<>();
     private boolean hasPod;
+    private boolean hasFinishedPod;
 
     Search(ObjectSummary example, LabelSelector selector) {
       this.example = example;
@@ -58,9 +59,11 @@ final class SelectedPods {
     /// Returns whether the search is over.
     boolean examine(ObjectSummary pod) {
       if (selector.matches(pod.labels())) {
-        hasPod = true;
-        if (pod.facts() instanceof KindFacts.Pod(List<NamedPort> ports)) {
-          ports.forEach(missingPorts::remove);
+        boolean isFinished = pod.facts() instanceof KindFacts.FinishedPod;
+        hasFinishedPod |= isFinished;
+        hasPod |= !isFinished;
+        if (pod.facts() instanceof KindFacts.Pod facts) {
+          facts.ports().forEach(missingPorts::remove);
         }
       }
       return hasPod && missingPorts.isEmpty();
@@ -86,6 +89,12 @@ final class SelectedPods {
     }
   }
 
+  boolean hasFinishedPods(ObjectSummary service) {
+    Search search = searches.get(service.uid());
+    return search != null && search.hasFinishedPod;
+  }
+
+  /// Finished Pods do not count.
   boolean lacksPods(ObjectSummary service) {
     Search search = searches.get(service.uid());
     return search != null && !search.hasPod;

@@ -7,14 +7,25 @@ import io.binnacle.dashboard.health.Symptom.Role;
 import io.binnacle.dashboard.objects.KindFacts;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Completes the symptom of an object with what other objects show: its Events, its owner, or the
 /// objects that it sends traffic to.
 final class Symptoms {
   private static final Set<String> WAITS_FOR_CONSUMER =
       Set.of("WaitForFirstConsumer", "WaitForPodScheduled");
+
+  private static final Pattern MISSING_CLASS =
+      Pattern.compile("storageclass\\S* \"[^\"]*\" not found");
+
+  /// The scheduler's messages for a PVC that it cannot bind.
+  private static final Pattern UNBOUND_CLAIM =
+      Pattern.compile(
+          "unbound immediate PersistentVolumeClaims|persistent volumes to bind|enough free storage|VolumeBinding");
 
   private final Inventory inventory;
   private final Instant now;
@@ -77,6 +88,53 @@ final class Symptoms {
         Instant.MIN);
   }
 
+  /// A PVC that keeps a Pod from being scheduled, and the Pod's symptom in terms of that PVC.
+  record Blocker(ObjectSummary claim, Symptom symptom) {}
+
+  /// The scheduler's messages name neither the PVC nor why it is not bound.
+  Optional<Blocker> blockerOf(ObjectSummary pod, Symptom symptom) {
+    if (!(pod.facts() instanceof KindFacts.Pod facts) || pod.status().isDeleting()) {
+      return Optional.empty();
+    }
+    boolean isAboutClaims = UNBOUND_CLAIM.matcher(symptom.message()).find();
+    // While a volume is provisioned for the Node that the scheduler has chosen, a Pod only waits.
+    if (!isAboutClaims && !symptom.reason().equals("Pending")) {
+      return Optional.empty();
+    }
+    List<ObjectSummary> pending =
+        facts.claims().stream()
+            .flatMap(name -> inventory.findClaim(pod.key().namespace(), name).stream())
+            .filter(
+                claim ->
+                    claim
+                        .status()
+                        .symptomAt(now)
+                        .filter(own -> own.role() == Role.WAIT)
+                        .isPresent())
+            .toList();
+    return pending.stream()
+        .flatMap(claim -> of(claim).map(cause -> blocker(claim, cause, symptom)).stream())
+        .max(Comparator.comparing(blocker -> blocker.symptom().level()))
+        .or(
+            () ->
+                pending.stream()
+                    .findFirst()
+                    .filter(_ -> isAboutClaims)
+                    .map(claim -> blocker(claim, symptom, symptom)));
+  }
+
+  private static Blocker blocker(ObjectSummary claim, Symptom cause, Symptom ofPod) {
+    return new Blocker(
+        claim,
+        new Symptom(
+            cause.level().orWorse(ofPod.level()),
+            "UnboundPVC",
+            "waiting for PVC \"%s\": %s".formatted(claim.key().name(), cause.message()),
+            ofPod.since(),
+            ofPod.role(),
+            ofPod.quietUntil()));
+  }
+
   /// Whether this is a failed Job whose CronJob has succeeded since.
   private boolean isSuperseded(ObjectSummary job) {
     if (!(inventory.ownerOf(job).map(ObjectSummary::facts).orElse(KindFacts.NONE)
@@ -115,7 +173,10 @@ final class Symptoms {
   /// Returns nothing unless Events or the StorageClass show that the PVC should be bound by now.
   private Optional<Symptom> ofPendingClaim(
       ObjectSummary object, KindFacts.Claim claim, Symptom symptom) {
-    Optional<KindFacts.Event> last = inventory.lastEvent(object);
+    Optional<ObjectSummary> storageClass =
+        inventory.find(Inventory.STORAGE_CLASSES, claim.storageClass());
+    Optional<KindFacts.Event> last =
+        inventory.lastEvent(object).filter(event -> !isOutdated(event, storageClass));
     if (last.isEmpty()) {
       return Optional.of(symptom).filter(_ -> bindsAtOnce(claim));
     }
@@ -124,8 +185,22 @@ final class Symptoms {
     }
     return inventory
         .lastWarning(object)
+        .filter(warning -> !isOutdated(warning, storageClass))
+        // Any later Event shows that the class exists now, also to a user who may not list it.
+        .filter(warning -> warning.equals(last.get()) || !isAboutMissingClass(warning))
         .map(warning -> failure(warning, symptom))
         .or(() -> Optional.of(symptom.withMessage(last.get().message())));
+  }
+
+  /// Whether the StorageClass was created after the Event. Times have only whole seconds.
+  private static boolean isOutdated(KindFacts.Event event, Optional<ObjectSummary> storageClass) {
+    return storageClass
+        .filter(found -> isAboutMissingClass(event) || event.time().isBefore(found.created()))
+        .isPresent();
+  }
+
+  private static boolean isAboutMissingClass(KindFacts.Event event) {
+    return MISSING_CLASS.matcher(event.message()).matches();
   }
 
   private boolean bindsAtOnce(KindFacts.Claim claim) {

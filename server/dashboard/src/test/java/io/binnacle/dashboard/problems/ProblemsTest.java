@@ -389,6 +389,80 @@ class ProblemsTest {
     assertRow(row);
   }
 
+  private void claimWithoutClass(String storageClass) {
+    cluster
+        .add("PersistentVolumeClaim data", "'spec': {'storageClassName': '" + storageClass + "'}")
+        .add(
+            "Event missing",
+            event("PersistentVolumeClaim", "data", "Warning ProvisioningFailed", 20)
+                .replace("from the Event", "storageclass.storage.k8s.io \\'fast\\' not found"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    true  | false | no volume is bound
+    true  | true  | from the Event
+    false | true  | from the Event
+    """)
+  void aStorageClassThatWasCreatedLaterIsNotMissing(
+      boolean isListed, boolean hasEvent, String message) {
+    claimWithoutClass("fast");
+    if (isListed) {
+      cluster.add("StorageClass fast", "'metadata': {'creationTimestamp': @20}");
+    }
+    if (hasEvent) {
+      cluster.add(
+          "Event later", event("PersistentVolumeClaim", "data", "Normal ExternalProvisioning", 10));
+    }
+    assertRow("warning Pending PersistentVolumeClaim data: " + message);
+  }
+
+  private static String mountsData(String message) {
+    return "'spec': {'volumes': [{'persistentVolumeClaim': {'claimName': 'data'}}]}, "
+        + unschedulable(message);
+  }
+
+  @Test
+  void aWorkloadAndTheClaimThatItWaitsForAreOneRow() {
+    claimWithoutClass("fast");
+    String pod = mountsData("pod has unbound immediate PersistentVolumeClaims");
+    deployment("web", 0, pod, pod);
+    assertRow(
+        "error UnboundPVC Deployment web (1 PersistentVolumeClaim): waiting for PVC \"data\": storageclass.storage.k8s.io \"fast\" not found");
+    assertThat(cluster.report().integer("workloads", "error")).contains(1L);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    no persistent volumes to bind | error UnboundPVC Pod p (1 PersistentVolumeClaim): waiting for PVC "data": no persistent volumes to bind
+    no cpu                        | error Unschedulable Pod p: no cpu
+    """)
+  void aClaimThatWaitsForItsConsumerIsNamedIfItBlocksThatPod(String message, String row) {
+    cluster
+        .add("PersistentVolumeClaim data", "'spec': {'storageClassName': 'local'}")
+        .add("StorageClass local", "'volumeBindingMode': 'WaitForFirstConsumer'")
+        .add("Pod p", mountsData(message));
+    assertRow(row);
+  }
+
+  @Test
+  void aServiceNeedsAPodThatHasNotFinished() {
+    String pod =
+        "'metadata': {'creationTimestamp': @1, 'labels': {'a': 'b'}}, 'status': {'phase': '%s'}";
+    cluster
+        .add("Service s", "'spec': {'selector': {'a': 'b'}}")
+        .add("Pod done", pod.formatted("Succeeded"));
+    assertRow("warning NoRunningPods Service s: all Pods with the labels a=b have finished");
+    cluster.add("Pod new", pod.formatted("Pending"));
+    assertRow("");
+  }
+
   @Test
   void thePodsOfAFailedNodeAreItsProblem() {
     cluster.add("Node n", condition("Ready", "Unknown", "NodeStatusUnknown", "silent"));

@@ -127,6 +127,10 @@ record WorkloadReport(Overview overview, String namespace, Optional<List<Problem
 
   /// @throws ClientException if the response does not show whether the Pods have problems
   static WorkloadReport of(ApiResponse response, String namespace) throws ClientException {
+    if (response.status() == NOT_FOUND && response.message().startsWith("namespaces ")) {
+      throw new ClientException(
+          "cannot check workloads: " + TerminalText.plain(response.message()));
+    }
     // Servers that have the path let every authenticated user read it.
     boolean isUnknown = response.status() == NOT_FOUND || response.status() == FORBIDDEN;
     if (isUnknown || !response.object().has("problems")) {
