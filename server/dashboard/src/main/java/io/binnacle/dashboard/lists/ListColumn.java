@@ -77,6 +77,15 @@ record ListColumn(String id, Column definition, Role role, boolean isWide, int p
     return columns;
   }
 
+  /// Only its column tells the version `1.10` from the number. The default description of a CRD's
+  /// column ends with the path of its field.
+  SortKey sortKey(TableCell cell) {
+    boolean isVersion =
+        id.contains("version")
+            || definition.description().toLowerCase(Locale.ROOT).endsWith("version");
+    return isVersion ? SortKey.ofVersion(cell) : SortKey.of(cell);
+  }
+
   private static Optional<String> stateColumn(List<Column> columns) {
     List<String> ids =
         columns.stream()

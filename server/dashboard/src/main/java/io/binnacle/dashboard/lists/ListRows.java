@@ -92,7 +92,8 @@ final class ListRows {
           case STATE, AGE, SUBJECT, MESSAGE, OTHER ->
               cached(
                   name,
-                  object -> SortKey.of(TableCell.print(printer, object).get(column.position())));
+                  object ->
+                      column.sortKey(TableCell.print(printer, object).get(column.position())));
         };
     return (object, _) -> keys.apply(object).at(now);
   }

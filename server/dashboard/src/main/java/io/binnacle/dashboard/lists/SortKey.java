@@ -79,6 +79,12 @@ record SortKey(Type type, double number, String text) {
     return ofName(address.map(ip -> ":" + ip.bits() + " " + text).orElse(text));
   }
 
+  /// For a cell in which `1.10` comes after `1.9`.
+  static SortKey ofVersion(TableCell cell) {
+    SortKey key = of(cell);
+    return key.type == Type.NUMBER ? new SortKey(Type.TEXT, 0, key.text) : key;
+  }
+
   /// For text that is never a quantity, even if it is `5m`.
   static SortKey ofName(String name) {
     return new SortKey(Type.TEXT, 0, naturalOrder(name));

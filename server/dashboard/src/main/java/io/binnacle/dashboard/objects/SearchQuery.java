@@ -53,11 +53,13 @@ record SearchQuery(List<String> qualifiers, String name) {
   }
 
   private static boolean isNameOf(ResourceDefinition resource, String word) {
-    return word.equals(resource.address().resource())
-        || word.equals(resource.address().qualifiedResource())
-        || word.equals(resource.singular())
-        || word.equalsIgnoreCase(resource.kind().kind())
-        || resource.shortNames().contains(word);
+    // kubectl prints `deployment.apps/web`.
+    String group = "." + resource.address().group();
+    String name = word.endsWith(group) ? word.substring(0, word.length() - group.length()) : word;
+    return name.equals(resource.address().resource())
+        || name.equals(resource.singular())
+        || name.equalsIgnoreCase(resource.kind().kind())
+        || resource.shortNames().contains(name);
   }
 
   Optional<Match> match(ObjectKey key) {

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SortKeyTest {
@@ -62,6 +64,23 @@ class SortKeyTest {
     List<TableCell> cells = cells(ascending);
     assertThat(sorted(cells.reversed(), false)).isEqualTo(cells);
     assertThat(sorted(cells, true)).isEqualTo(cells.reversed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Version, '', 1.9|1.9.1|1.10|1.28|<none>",
+    "Engine, .spec.engineVersion, 1.9|1.10",
+    "Ratio, '', 1.10|1.28|1.9"
+  })
+  void theColumnTellsVersionsFromNumbers(String name, String description, String ascending) {
+    Column printed = new Column(name, "string", "", 0, description);
+    ListColumn column =
+        new ListColumn(name.toLowerCase(Locale.ROOT), printed, ListColumn.Role.OTHER, false, 1);
+    List<TableCell> cells = cells(ascending);
+    assertThat(
+            cells.reversed().stream()
+                .sorted(Comparator.comparing(column::sortKey, SortKey.order(false))))
+        .isEqualTo(cells);
   }
 
   @Test

@@ -139,6 +139,7 @@ class DashboardSearchTest {
     "shop/checkout, Deployment shop/checkout",
     "' Deploy  SHOP/out ', Deployment shop/checkout",
     "deployments.apps/checkout, Deployment private/checkout",
+    "deployment.apps/checkout, Deployment private/checkout",
     "po checkout, Pod shop/checkout-0",
     "checkout-1, Pod shop/checkout-1",
     "old check, ConfigMap shop/old-checkout",
