@@ -3,6 +3,7 @@ package io.binnacle.dashboard;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.dashboard.history.ChainView;
+import io.binnacle.dashboard.history.SecretDisplay;
 import io.binnacle.dashboard.lists.TableView;
 import io.binnacle.dashboard.objects.ObjectGraph;
 import io.binnacle.dashboard.objects.ObjectSearch;
@@ -139,7 +140,8 @@ public final class Dashboard {
             resource,
             key(resource, query),
             Math.max(1, QueryParameters.integer(query, "from").orElse(1)),
-            QueryParameters.text(query, "known")),
+            QueryParameters.text(query, "known"),
+            SecretDisplay.of(query)),
         objects.revision(resource),
         clock.instant());
   }

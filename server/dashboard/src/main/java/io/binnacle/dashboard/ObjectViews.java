@@ -9,6 +9,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.dashboard.history.RevisionHistory;
+import io.binnacle.dashboard.history.SecretDisplay;
 import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
@@ -92,7 +93,7 @@ final class ObjectViews implements OperationDispatcher {
   }
 
   private static boolean showsSecrets(OperationRequest request) {
-    return QueryParameters.flag(request.query(), "showSecrets").orElse(false);
+    return SecretDisplay.of(request.query()) != SecretDisplay.HIDDEN;
   }
 
   private Response details(OperationRequest request) {
@@ -162,7 +163,7 @@ final class ObjectViews implements OperationDispatcher {
             resource,
             key,
             new RevisionHistory.Range(Math.max(after, start), last),
-            showsSecrets(request),
+            SecretDisplay.of(request.query()),
             request.deadline());
     if (missing.isPresent() && after == 0 && history.revisions().isEmpty()) {
       throw missing.get();

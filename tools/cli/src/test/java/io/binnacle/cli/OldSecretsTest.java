@@ -35,14 +35,18 @@ class OldSecretsTest {
         ObjectValue.of("metadata", ObjectValue.of("name", Value.of("a")))
             .withAt(Value.of("b2xk"), "data", "k");
     String history = OBJECTS + "secrets/a?binnacleView=history";
+    String chain =
+        "/binnacle/ui/api/chain?resource=secrets&namespace=default&name=a&showSecrets=true";
     String withBoth;
     String withNone;
     try (ServerHere server = ServerHere.start(data, FLAGS)) {
       ApiClient admin = server.admin();
       admin.post(OBJECTS + "configmaps", object).object();
+      // A chain has the values only of updates.
+      admin.post(OBJECTS + "secrets", object.without("data")).object();
       withBoth =
           admin
-              .post(OBJECTS + "secrets", object)
+              .send("PUT", OBJECTS + "secrets/a", "application/json", object.toJson())
               .object()
               .text("metadata", "resourceVersion")
               .orElseThrow();
@@ -52,12 +56,14 @@ class OldSecretsTest {
       admin.delete(OBJECTS + "configmaps/a").object();
       assertThat(listAt(admin, "secrets", withBoth).text()).contains("b2xk");
       assertThat(admin.get(history + "&showSecrets=true").text()).contains("b2xk");
+      assertThat(admin.get(chain).text()).contains("b2xk");
     }
 
     try (ServerHere server = ServerHere.start(data, FLAGS)) {
       ApiClient admin = server.admin();
       assertThat(listAt(admin, "secrets", withBoth).status()).isEqualTo(410);
       assertThat(admin.get(history + "&showSecrets=true").text()).doesNotContain("b2xk");
+      assertThat(admin.get(chain).text()).contains("steps").doesNotContain("b2xk");
       assertThat(admin.get(history).status()).isEqualTo(200);
       assertThat(listAt(admin, "secrets", withNone).status()).isEqualTo(200);
       assertThat(listAt(admin, "configmaps", withBoth).text()).contains("b2xk");

@@ -1,6 +1,5 @@
 package io.binnacle.apimachinery.diff;
 
-import io.binnacle.apimachinery.codec.YamlWriter;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -86,21 +85,5 @@ public record FieldChange(List<Step> path, Optional<Value> before, Optional<Valu
       }
     }
     return Excerpt.of(text.toString(), maxLength);
-  }
-
-  /// A change with its values as YAML, each cut to a length.
-  public record Shown(String path, Optional<String> before, Optional<String> after) {}
-
-  public Shown shown(int maxLength) {
-    return new Shown(
-        pathText(maxLength),
-        before.map(value -> yaml(value, maxLength)),
-        after.map(value -> yaml(value, maxLength)));
-  }
-
-  private static String yaml(Value value, int maxLength) {
-    // One character is the final newline, and another shows that the text is too long.
-    String start = YamlWriter.prefix(value, maxLength + 2);
-    return Excerpt.of(start.length() < maxLength + 2 ? start.stripTrailing() : start, maxLength);
   }
 }

@@ -5,7 +5,7 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.TextValue;
 import io.binnacle.spi.value.Value;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /// Replaces the values of Secrets by placeholders.
 public final class SecretValues {
@@ -24,18 +24,24 @@ public final class SecretValues {
 
   /// Hides the values so that a diff still shows which of them differ from an earlier version.
   public static ObjectValue hide(ObjectValue secret, ObjectValue earlier) {
-    ObjectValue withoutData = hide(secret, earlier, _ -> true, "data");
-    // kubectl, kapp and others keep a copy of the applied object as JSON.
+    ObjectValue withoutData = hide(secret, earlier, (_, _) -> true, "data");
+    // kubectl, kapp and others keep a copy of the applied object as JSON, and `--record` keeps the
+    // command line.
     return hide(
         withoutData,
         earlier,
-        value -> value instanceof TextValue(String text) && text.startsWith("{"),
+        (name, value) ->
+            name.equals("kubernetes.io/change-cause")
+                || (value instanceof TextValue(String text) && text.startsWith("{")),
         "metadata",
         "annotations");
   }
 
   private static ObjectValue hide(
-      ObjectValue secret, ObjectValue earlier, Predicate<Value> isSensitive, String... path) {
+      ObjectValue secret,
+      ObjectValue earlier,
+      BiPredicate<String, Value> isSensitive,
+      String... path) {
     Optional<ObjectValue> values = secret.object(path);
     if (values.isEmpty()) {
       return secret;
@@ -46,7 +52,7 @@ public final class SecretValues {
       String name = values.get().nameAt(i);
       Value value = values.get().valueAt(i);
       Value placeholder = old.get(name).orElse(value).equals(value) ? HIDDEN : CHANGED;
-      hidden.append(name, isSensitive.test(value) ? placeholder : value);
+      hidden.append(name, isSensitive.test(name, value) ? placeholder : value);
     }
     return secret.withAt(hidden.build(), path);
   }

@@ -1,6 +1,7 @@
 package io.binnacle.apis.validation;
 
-import io.binnacle.apis.validation.LineChanges.Change;
+import io.binnacle.apimachinery.diff.LineChanges;
+import io.binnacle.apimachinery.diff.LineChanges.Change;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.binnacle.dashboard.history;
 
+import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.dashboard.objects.Dependents;
@@ -7,6 +8,7 @@ import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.dashboard.objects.UserObjects;
 import io.binnacle.kernel.registry.ObjectStore;
 import io.binnacle.kernel.resource.ResourceDefinition;
+import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import java.lang.ref.SoftReference;
@@ -45,8 +47,13 @@ public final class ChainView {
 
   /// @param first the revision at which the chain starts
   /// @param knownVersion the version that the client has; may be empty
+  /// @param secrets applies only to the chain of a Secret
   public record Request(
-      ResourceDefinition resource, ObjectKey key, long first, String knownVersion) {}
+      ResourceDefinition resource,
+      ObjectKey key,
+      long first,
+      String knownVersion,
+      SecretDisplay secrets) {}
 
   record Unchanged(String version) {}
 
@@ -57,7 +64,8 @@ public final class ChainView {
       long first,
       Set<String> watchable,
       Set<String> listable,
-      boolean infersGarbageCollection) {}
+      boolean infersGarbageCollection,
+      SecretDisplay secrets) {}
 
   private static final class Slot {
     final ReentrantLock lock = new ReentrantLock();
@@ -79,6 +87,12 @@ public final class ChainView {
         request.first() > start || mayWatchInAllNamespaces(objects, watchable.values())
             ? request.first()
             : start + 1;
+    GroupVersionResource address = request.resource().address();
+    SecretDisplay secrets =
+        SecretValues.isSecret(address) ? request.secrets() : SecretDisplay.HIDDEN;
+    if (secrets != SecretDisplay.HIDDEN) {
+      first = Math.max(first, changes.valuesStart(address) + 1);
+    }
     Identity identity =
         new Identity(
             ObjectStore.keyOf(request.resource(), request.key()),
@@ -86,7 +100,8 @@ public final class ChainView {
             first,
             HashTables.setOf(watchable.keySet()),
             HashTables.setOf(allowed(objects, "list", namespace).keySet()),
-            namespace.isEmpty() || isActive(objects, namespace));
+            namespace.isEmpty() || isActive(objects, namespace),
+            secrets);
     Slot slot = slot(identity);
     lock(slot, deadline);
     try {
@@ -96,7 +111,7 @@ public final class ChainView {
       if (chain == null || !chain.isRetainedBy(changes)) {
         chain =
             new ChangeChain(
-                new ChangeChain.Scope(identity.rootKey(), namespace, watchable),
+                new ChangeChain.Scope(identity.rootKey(), namespace, watchable, secrets),
                 first,
                 family(objects, request),
                 new DeletionActors(identity.infersGarbageCollection()));

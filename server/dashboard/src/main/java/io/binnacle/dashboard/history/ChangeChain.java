@@ -3,7 +3,6 @@ package io.binnacle.dashboard.history;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.binnacle.apimachinery.codec.HeapSize;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
-import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.dashboard.objects.ObjectLink;
 import io.binnacle.dashboard.objects.ObjectSummary;
 import io.binnacle.json.Json;
@@ -47,7 +46,11 @@ final class ChangeChain {
 
   /// @param namespace empty if the root is cluster-scoped
   /// @param resources those that are read, by the prefixes of their keys
-  record Scope(String rootKey, String namespace, Map<String, ResourceDefinition> resources) {}
+  record Scope(
+      String rootKey,
+      String namespace,
+      Map<String, ResourceDefinition> resources,
+      SecretDisplay secrets) {}
 
   private record Location(ResourceDefinition resource, ObjectKey key) {
     String resourceName() {
@@ -167,7 +170,7 @@ final class ChangeChain {
         new Revision.Detail(
             change.before().isEmpty() ? 0 : MAX_CHANGES,
             MAX_VALUE_LENGTH,
-            SecretValues.isSecret(object.resource().address()));
+            scope.secrets().forResource(object.resource().address()));
     Step step =
         new Step(
             change.report(time, detail),

@@ -4,7 +4,6 @@ import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.diff.FieldChange;
 import io.binnacle.apimachinery.diff.ObjectDiff;
-import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.dashboard.history.RevisionReport.Write;
 import io.binnacle.json.Json;
 import io.binnacle.memory.ObjectMemory;
@@ -32,7 +31,7 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   /// How much of a diff is returned.
   ///
   /// @param valueLength in characters
-  record Detail(int changes, int valueLength, boolean hidesSecretValues) {}
+  record Detail(int changes, int valueLength, SecretDisplay secrets) {}
 
   /// Parses both versions, within the memory budget.
   static Revision of(long number, Event event) {
@@ -60,8 +59,8 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
             .filter(_ -> !beginsDeletion() && !endsGracePeriod() && !isBinding())
             .flatMap(current -> ChangeAuthor.find(old, current, changes));
     boolean isStatusUpdate = isStatusUpdate(author, diff);
-    boolean showsValues = !detail.hidesSecretValues() && !isCoreKind("Secret");
-    List<FieldChange.Shown> shown = shown(changes, detail);
+    boolean showsValues = detail.secrets() == SecretDisplay.AS_STORED && !isCoreKind("Secret");
+    List<ShownChange> shown = shown(changes, detail);
     return new RevisionReport(
         number,
         before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "modified",
@@ -101,14 +100,14 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
                     .map(name -> Actor.inferred(name, "no other manager writes this status")));
   }
 
-  private static List<FieldChange.Shown> shown(List<FieldChange> changes, Detail detail) {
-    List<FieldChange.Shown> shown = new ArrayList<>();
+  private static List<ShownChange> shown(List<FieldChange> changes, Detail detail) {
+    List<ShownChange> shown = new ArrayList<>();
     int bytes = 0;
     for (FieldChange change : changes) {
       if (shown.size() == detail.changes() || bytes > MAX_DIFF_BYTES) {
         break;
       }
-      shown.add(change.shown(detail.valueLength()));
+      shown.add(ShownChange.of(change, detail.valueLength()));
       bytes += Json.write(shown.getLast()).length;
     }
     RequestMemory.current().reserve(DIFF_COPIES * bytes);
@@ -116,10 +115,9 @@ record Revision(long number, Optional<ObjectValue> before, Optional<ObjectValue>
   }
 
   private static ObjectDiff diff(ObjectValue old, ObjectValue current, Detail detail) {
-    boolean hides = detail.hidesSecretValues();
     return ObjectDiff.between(
-        withoutBookkeeping(hides ? SecretValues.hide(old) : old),
-        withoutBookkeeping(hides ? SecretValues.hide(current, old) : current));
+        withoutBookkeeping(detail.secrets().apply(old, old)),
+        withoutBookkeeping(detail.secrets().apply(current, old)));
   }
 
   private static ObjectValue withoutBookkeeping(ObjectValue object) {

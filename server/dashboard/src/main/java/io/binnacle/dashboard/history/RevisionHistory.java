@@ -3,7 +3,6 @@ package io.binnacle.dashboard.history;
 import io.binnacle.apimachinery.codec.HeapSize;
 import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.diff.ObjectDiff;
-import io.binnacle.apimachinery.diff.SecretValues;
 import io.binnacle.dashboard.history.RecentChanges.Change;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -68,14 +67,12 @@ public final class RevisionHistory {
       ServedResource resource,
       ObjectKey key,
       Range range,
-      boolean showsSecretValues,
+      SecretDisplay secrets,
       Deadline deadline) {
     ResourceDefinition definition = resource.definition();
     Revision.Detail detail =
         new Revision.Detail(
-            ObjectDiff.MAX_CHANGES,
-            MAX_VALUE_LENGTH,
-            SecretValues.isSecret(definition.address()) && !showsSecretValues);
+            ObjectDiff.MAX_CHANGES, MAX_VALUE_LENGTH, secrets.forResource(definition.address()));
     KeyRange keys = KeyRange.single(Bytes.utf8(ObjectStore.keyOf(definition, key)));
     RevisionHistory history = new RevisionHistory();
     long first = changes.read(keys, _ -> true, range.after(), range.last(), deadline, history::add);

@@ -1,7 +1,6 @@
 package io.binnacle.dashboard.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.binnacle.apimachinery.diff.FieldChange;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +17,7 @@ record RevisionReport(
     Optional<Actor> actor,
     Optional<String> time,
     @JsonUnwrapped Write write,
-    List<FieldChange.Shown> changes,
+    List<ShownChange> changes,
     int omittedChanges) {
 
   /// The request that made the change, in the terms of `managedFields`.

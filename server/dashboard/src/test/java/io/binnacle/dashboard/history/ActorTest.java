@@ -18,7 +18,8 @@ class ActorTest {
   private final DeletionActors deletions = new DeletionActors(/* infersGarbageCollection= */ true);
 
   private static String actor(Revision revision, Optional<DeletionActors.Request> deletion) {
-    RevisionReport change = revision.report(Optional.empty(), new Revision.Detail(0, 10, false));
+    RevisionReport change =
+        revision.report(Optional.empty(), new Revision.Detail(0, 10, SecretDisplay.AS_STORED));
     ObjectValue json = Json.tree(change.attributedTo(deletion));
     boolean isRecorded = json.has("actor") && json.text("actor", "evidence").isEmpty();
     return json.text("actor", "name").orElse("") + (isRecorded ? "" : "?");

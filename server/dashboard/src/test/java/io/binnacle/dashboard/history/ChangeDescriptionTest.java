@@ -10,7 +10,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChangeDescriptionTest {
   private static String describe(String kind, String before, String after) {
     Revision revision = TestRevisions.of(kind, before, after);
-    return revision.report(Optional.empty(), new Revision.Detail(0, 10, false)).description();
+    return revision
+        .report(Optional.empty(), new Revision.Detail(0, 10, SecretDisplay.AS_STORED))
+        .description();
   }
 
   @ParameterizedTest

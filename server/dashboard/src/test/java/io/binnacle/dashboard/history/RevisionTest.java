@@ -6,17 +6,22 @@ import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.json.Json;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Allocations;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RevisionTest {
-  private static final Revision.Detail ALL = new Revision.Detail(10, 100, false);
+  private static final Revision.Detail ALL = new Revision.Detail(10, 100, SecretDisplay.AS_STORED);
 
   private static ObjectValue change(String before, String after, Revision.Detail detail) {
     return Json.tree(
@@ -58,10 +63,116 @@ class RevisionTest {
     assertThat(text(change(before, after, ALL))).isEqualTo(expected);
   }
 
+  private static List<String> diff(Value before, Value after, Revision.Detail detail) {
+    Function<Value, Optional<ObjectValue>> version =
+        value -> Optional.of(ObjectValue.of("data", ObjectValue.of("file", value)));
+    ShownChange change =
+        new Revision(2, version.apply(before), version.apply(after))
+            .report(Optional.empty(), detail)
+            .changes()
+            .getFirst();
+    return change
+        .diff()
+        .orElseGet(() -> List.of(change.before().orElseThrow(), change.after().orElseThrow()));
+  }
+
+  private static List<String> diff(String before, String after) {
+    return diff(Value.of(before), Value.of(after), ALL);
+  }
+
+  private static String lines(int count, IntFunction<String> line) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(line)
+        .collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  @Test
+  void aLongTextIsComparedBeforeItIsCut() {
+    String file = lines(250, number -> "key" + number);
+    assertThat(diff(file, file.replace("key2\n", "").replace("key241", "other")))
+        .containsExactly(
+            " key1",
+            "-key2",
+            " key3",
+            " key4",
+            " key5",
+            "@line 237",
+            " key238",
+            " key239",
+            " key240",
+            "-key241",
+            "+other",
+            " key242",
+            " key243",
+            " key244");
+    assertThat(
+            diff(lines(300, _ -> "same"), lines(300, number -> number == 100 ? "other" : "same")))
+        .filteredOn(line -> !line.equals(" same"))
+        .containsExactly("@line 97", "-same", "+other");
+    assertThat(diff("a\nb\n", "a\nb")).containsExactly(" a", " b", "-");
+  }
+
+  @Test
+  void aLongLineIsCutAroundItsDifference() {
+    String line = "x".repeat(5000) + "%s" + "y".repeat(5000);
+    String shown = "…" + "x".repeat(26) + "%s" + "y".repeat(71) + "…";
+    assertThat(diff(line.formatted("old"), line.formatted("new")))
+        .containsExactly("-" + shown.formatted("old"), "+" + shown.formatted("new"));
+  }
+
+  @Test
+  void aLongListIsComparedBeforeItIsCut() {
+    String list = "{'l': [" + "'item', ".repeat(100) + "'last'%s]}";
+    assertThat(
+            change(list.formatted(""), list.formatted(", 'new'"), ALL)
+                .objects("changes")
+                .getFirst()
+                .texts("diff"))
+        .endsWith(" - last", "+- new");
+  }
+
+  @Test
+  void aDiffThatIsCutHasBothSidesAndSaysWhatIsMissing() {
+    List<String> diff =
+        diff(lines(30_000, number -> "old" + number), lines(30_000, number -> "new" + number));
+    assertThat(diff).contains("-old1", "+new1").hasSizeLessThan(70);
+    assertThat(diff).filteredOn(line -> line.matches("@\\d+ more lines")).hasSize(2);
+    assertThat(
+            diff(
+                    lines(500, number -> "a" + number),
+                    lines(500, number -> (number % 10 == 0 ? "b" : "a") + number))
+                .getLast())
+        .matches("@\\d+ more changes");
+  }
+
+  @Test
+  void theValuesOfASecretAreDecodedUnlessTheyAreBinary() {
+    assertThat(
+            diff(
+                Value.of("b2xk"),
+                Value.of("gICA"),
+                new Revision.Detail(10, 100, SecretDisplay.DECODED)))
+        .containsExactly("old", "gICA");
+  }
+
+  @Test
+  void aRecordedCommandLineOfASecretIsHidden() {
+    String secret =
+        "{'metadata': {'annotations': {'kubernetes.io/change-cause': 'kubectl patch %s'}}}";
+    assertThat(
+            change(
+                    secret.formatted("hunter1"),
+                    secret.formatted("hunter2"),
+                    new Revision.Detail(10, 100, SecretDisplay.HIDDEN))
+                .toJson())
+        .contains("(hidden, changed)")
+        .doesNotContain("hunter");
+  }
+
   @Test
   void limitsTheNumberAndLengthOfChanges() {
     ObjectValue revision =
-        change("{}", "{'a': 'abcdef', 'b': 1}", new Revision.Detail(1, 3, false));
+        change("{}", "{'a': 'abcdef', 'b': 1}", new Revision.Detail(1, 3, SecretDisplay.AS_STORED));
     assertThat(text(revision)).isEqualTo("a > _ > abc…");
     assertThat(revision.integer("omittedChanges")).contains(1L);
   }
@@ -75,7 +186,8 @@ class RevisionTest {
     String after = nested.formatted((changedItem + ",").repeat(50_000) + "1");
 
     var revision =
-        Allocations.measure(() -> change(before, after, new Revision.Detail(200, 10_000, false)));
+        Allocations.measure(
+            () -> change(before, after, new Revision.Detail(200, 10_000, SecretDisplay.AS_STORED)));
     assertThat(revision.bytes()).isLessThan(50 << 20);
     assertThat(JsonWriter.write(revision.result()).length).isLessThan(100_000);
   }
@@ -102,7 +214,7 @@ class RevisionTest {
         change(
             secret.formatted("old", ", 'gone': 'x'"),
             secret.formatted("new", ""),
-            new Revision.Detail(10, 100, true));
+            new Revision.Detail(10, 100, SecretDisplay.HIDDEN));
     assertThat(text(revision))
         .isEqualTo(
             "metadata.annotations.copy > (hidden) > (hidden, changed);"

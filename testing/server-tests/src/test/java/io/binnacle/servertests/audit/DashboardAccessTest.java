@@ -282,6 +282,22 @@ class DashboardAccessTest {
   }
 
   @Test
+  void aChainShowsTheValuesOfItsSecretOnlyOnRequest() throws Exception {
+    create(TEAM + "secrets", "{'metadata': {'name': 'key'}}");
+    String updated =
+        """
+        {"metadata": {"name": "key", "annotations": {"kubernetes.io/change-cause": "set aHVzaA=="}},
+         "data": {"k": "aHVzaA=="}}
+        """;
+    assertThat(server.send("PUT", TEAM + "secrets/key", updated)).isEqualTo(200);
+    String chain = API + "chain?resource=secrets&namespace=team&name=key";
+
+    assertThat(body("viewer", chain + "&showSecrets=true&decodeSecrets=true")).contains("hush");
+    assertThat(body("viewer", chain)).contains("change-cause").doesNotContain("aHVzaA", "hush");
+    assertThat(server.get("getter", chain + "&showSecrets=true").statusCode()).isEqualTo(403);
+  }
+
+  @Test
   void theAuditLogNamesTheResourcesThatWereRead() throws Exception {
     body("viewer", API + "problems?namespace=team&audited");
     eventually(

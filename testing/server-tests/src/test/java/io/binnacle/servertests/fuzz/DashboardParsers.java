@@ -5,6 +5,7 @@ import static io.binnacle.servertests.fuzz.Internals.call;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.dashboard.health.ObjectStatus;
+import io.binnacle.dashboard.history.SecretDisplay;
 import io.binnacle.json.Json;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
@@ -60,7 +61,12 @@ final class DashboardParsers {
     Object deletions = call("dashboard.history.DeletionActors.new", true);
     call("dashboard.history.DeletionActors.add", deletions, revision);
     call("dashboard.history.DeletionActors.addEvent", deletions, Bytes.utf8(event.toJson()));
-    Object detail = call("dashboard.history.Revision$Detail.new", 20, 50, input.flag("secret"));
+    Object detail =
+        call(
+            "dashboard.history.Revision$Detail.new",
+            20,
+            50,
+            input.flag("secret") ? SecretDisplay.HIDDEN : SecretDisplay.DECODED);
     return Json.write(
         call("dashboard.history.Revision.report", revision, Optional.empty(), detail));
   }

@@ -73,7 +73,7 @@
  *   time?: string, actor?: Actor, operation?: string, subresource?: string, changes: FieldChange[],
  *   omittedChanges: number}} Revision
  * @typedef {{name: string, evidence?: string}} Actor it is inferred if there is evidence
- * @typedef {{path: string, before?: string, after?: string}} FieldChange
+ * @typedef {{path: string, before?: string, after?: string, diff?: string[]}} FieldChange see ShownChange.java
  * @typedef {{revision: number, time?: string}} Horizon no change after this revision is missing
  * @typedef {{revision: number, time?: string, reason: string}} LostStart the reason is `compaction` or `limit`
  *
@@ -88,7 +88,7 @@
  * @typedef {{loaded: number, isPartial: boolean}} InBrowser set by ordinary-list.js
  *
  * `?binnacleView=details`
- * @typedef {{object: ApiObject, yaml: string, health?: Health}} Details
+ * @typedef {{object: ApiObject, yaml: string, health?: Health, failingContainer?: string, isAggregated?: boolean}} Details
  * @typedef {{metadata: Metadata, spec?: any, status?: any, data?: any, webhooks?: any}} ApiObject
  * @typedef {{name: string, namespace?: string, uid?: string, resourceVersion?: string, creationTimestamp?: string,
  *   deletionTimestamp?: string, generation?: number, labels?: any, annotations?: any, finalizers?: string[],

@@ -13,8 +13,9 @@ const SHORT_VALUE = 48;
 const isShort = ({before = '', after = ''}) =>
   [before, after].every((value) => value.length <= SHORT_VALUE && !value.includes('\n'));
 
-/** @param {string} text a line that starts with `+`, `-` or a space */
+/** @param {string} text a line that starts with `+`, `-`, a space, or `@` for a note */
 const line = (text) => {
+  if (text[0] === '@') return html`<span class="skipped">… ${text.slice(1)}</span>`;
   const Tag = {'+': 'ins', '-': 'del'}[text[0]] ?? 'span';
   return html`<${Tag}>${text[0]} ${text.slice(1)}<//>`;
 };
@@ -24,9 +25,9 @@ const lines = (sign, value) => value?.split('\n').map((text) => line(sign + text
 
 /** @param {FieldChange} change */
 function fieldChange(change) {
-  const {path, before, after} = change;
-  if (!isShort(change)) {
-    return html`<li><span class="path">${path}</span><pre class="diff">${lines('-', before)}${lines('+', after)}</pre></li>`;
+  const {path, before, after, diff} = change;
+  if (diff || !isShort(change)) {
+    return html`<li><span class="path">${path}</span><pre class="diff">${diff?.map(line) ?? [lines('-', before), lines('+', after)]}</pre></li>`;
   }
   return html`
     <li>

@@ -34,7 +34,8 @@ final class HistoryText {
 
   record Actor(Optional<String> name, Optional<String> evidence) {}
 
-  record Change(String path, Optional<String> before, Optional<String> after) {
+  record Change(
+      String path, Optional<String> before, Optional<String> after, Optional<List<String>> diff) {
     /// Without the values, which may be those of a Secret.
     @Override
     public String toString() {
@@ -100,6 +101,13 @@ final class HistoryText {
   }
 
   private static void addChange(Change change, List<String> lines) {
+    if (change.diff().isPresent()) {
+      lines.add("  " + change.path() + ":");
+      for (String line : change.diff().get()) {
+        lines.add(line.isEmpty() ? "" : line.charAt(0) + "   " + line.substring(1));
+      }
+      return;
+    }
     change.before().ifPresent(value -> addValue("- ", change.path(), value, lines));
     change.after().ifPresent(value -> addValue("+ ", change.path(), value, lines));
   }

@@ -26,6 +26,7 @@ class HistoryTextTest {
           {"revision": 9, "time": "T", "type": "modified", "manager": "m", "subresource": "scale",
            "omittedChanges": 2, "changes": [
              {"path": "a\\n\\u001b[2J", "before": "1", "after": "2"},
+             {"path": "f", "diff": ["@line 8", " x", "-y", "+z"]},
              {"path": "b", "after": "c: 1\\nd: 2"}]}]}
         """;
     assertThat(lines(history))
@@ -35,6 +36,11 @@ class HistoryTextTest {
             "revision 9  T  modified by m (scale)",
             "- a\\u000a\\u001b[2J: 1",
             "+ a\\u000a\\u001b[2J: 2",
+            "  f:",
+            "@   line 8",
+            "    x",
+            "-   y",
+            "+   z",
             "+ b:",
             "+   c: 1",
             "+   d: 2",

@@ -1,4 +1,4 @@
-package io.binnacle.apis.validation;
+package io.binnacle.apimachinery.diff;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /// Finds the lines in which two texts differ, aligned as in Kubernetes' messages. At first all of
 /// the text is one change. Then stretches of equal lines are cut out of it, the longest first, as
 /// far as they do not cross those before them.
-final class LineChanges {
+public final class LineChanges {
   /// In a text with this many lines, lines that make up more than 1% of it align nothing.
   private static final int MANY_LINES = 200;
 
@@ -28,7 +28,7 @@ final class LineChanges {
           .thenComparingInt(Stretch::after);
 
   /// Removed lines, and the lines that replace them. The ends are exclusive.
-  record Change(int beforeFrom, int beforeTo, int afterFrom, int afterTo) {}
+  public record Change(int beforeFrom, int beforeTo, int afterFrom, int afterTo) {}
 
   /// Equal lines: where they begin in each text, and their number.
   private record Stretch(int before, int after, int size) {
@@ -52,7 +52,7 @@ final class LineChanges {
   }
 
   /// Returns the changes in the order of the text.
-  static List<Change> between(List<String> before, List<String> after) {
+  public static List<Change> between(List<String> before, List<String> after) {
     return new LineChanges(before, after).find();
   }
 

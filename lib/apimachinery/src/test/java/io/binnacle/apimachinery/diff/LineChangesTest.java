@@ -1,8 +1,8 @@
-package io.binnacle.apis.validation;
+package io.binnacle.apimachinery.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.apis.validation.LineChanges.Change;
+import io.binnacle.apimachinery.diff.LineChanges.Change;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
