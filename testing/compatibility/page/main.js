@@ -36,7 +36,7 @@ async function runCase(name, body) {
   page.setDefaultTimeout(WITHIN_MILLISECONDS);
   const errors = [];
   page.on('pageerror', (error) => errors.push(error));
-  page.on('dialog', (dialog) => errors.push(dialog.message()));
+  page.on('dialog', (dialog) => dialog.type() !== 'beforeunload' && errors.push(dialog.message()));
   page.on('console', (message) => /Content Security Policy|TrustedHTML/.test(message.text()) && errors.push(message.text()));
   const open = async (view) => {
     await page.goto('about:blank');

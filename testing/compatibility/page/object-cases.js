@@ -170,7 +170,13 @@ export const objectCases = {
   async 'the values of a Secret are hidden until asked for'({page, api, open, screenshot}) {
     const path = '/api/v1/namespaces/shop/secrets';
     const applied = (password) => ({
-      metadata: {name: 'db', annotations: {'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({password})}},
+      metadata: {
+        name: 'db',
+        annotations: {
+          'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({password}),
+          'kubernetes.io/change-cause': `kubectl patch secret db --patch=${password} --record`,
+        },
+      },
       stringData: {password},
     });
     await api.create(path, applied(SECRET_VALUES[0]));
@@ -183,7 +189,9 @@ export const objectCases = {
     }
     await screenshot('secret');
     await page.getByLabel('Show values').check();
-    await page.locator('del', {hasText: btoa(SECRET_VALUES[0])}).waitFor();
+    await page.locator('del').getByText(SECRET_VALUES[0], {exact: true}).waitFor();
+    await tab(page, 'Chain');
+    await page.locator('ins').getByText(SECRET_VALUES[1], {exact: true}).waitFor({state: 'attached'});
     await tab(page, 'Summary');
     await region(page, 'Data').getByText(SECRET_VALUES[1]).waitFor();
   },

@@ -10,6 +10,7 @@ import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.ObjectStatus;
 import io.binnacle.dashboard.history.RevisionHistory;
 import io.binnacle.dashboard.history.SecretDisplay;
+import io.binnacle.dashboard.pods.FailingContainer;
 import io.binnacle.httpserver.JsonResponse;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.Impersonation;
@@ -32,6 +33,7 @@ import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,7 +42,8 @@ import java.util.function.Supplier;
 /// Other representations of one object, which the parameter `binnacleView` selects. They are
 /// responses to the ordinary request for the object, so its authorization and audit apply.
 ///
-/// - `details`: the object without `managedFields`, its YAML and its health; also for updates
+/// - `details`: the object without `managedFields`, its YAML and its health; also for updates,
+///   which can be an [EditedManifest]
 /// - `history`: its retained revisions, for users who may also list it; `afterRevision` leaves out
 ///   those that the client has read before
 ///
@@ -71,7 +74,9 @@ final class ObjectViews implements OperationDispatcher {
     this.clock = clock;
   }
 
-  record Details(ObjectValue object, String yaml, Health health) {}
+  /// @param failingContainer the container whose log may explain why a Pod is unhealthy
+  record Details(
+      ObjectValue object, String yaml, Health health, Optional<String> failingContainer) {}
 
   @Override
   public Response dispatch(OperationRequest request) {
@@ -101,7 +106,7 @@ final class ObjectViews implements OperationDispatcher {
     if (!request.headers().all("accept").equals(List.of("application/json"))) {
       throw ApiErrors.notAcceptable(List.of("application/json"));
     }
-    Response response = next.dispatch(request);
+    Response response = next.dispatch(EditedManifest.withPreconditions(request));
     if (!(response instanceof Response.Content content) || content.status() / 100 != 2) {
       return response;
     }
@@ -113,9 +118,15 @@ final class ObjectViews implements OperationDispatcher {
     ObjectValue object = ManagedFields.withoutEntries(JsonReader.readStored(json));
     boolean hides = SecretValues.isSecret(request.resource()) && !showsSecrets(request);
     ObjectValue shown = hides ? SecretValues.hide(object) : object;
-    Health health =
-        ObjectStatus.of(request.resource().qualifiedResource(), object).at(clock.instant());
-    return JsonResponse.of(new Details(shown, YamlWriter.text(shown), health))
+    String resource = request.resource().qualifiedResource();
+    Instant now = clock.instant();
+    Health health = ObjectStatus.of(resource, object).at(now);
+    Optional<String> failing =
+        resource.equals("pods") && health.level() != Health.Level.OK
+            ? FailingContainer.of(new ObjectKey(request.namespace(), request.name()), object, now)
+                .map(FailingContainer::container)
+            : Optional.empty();
+    return JsonResponse.of(new Details(shown, YamlWriter.text(shown), health, failing))
         .withAuditObject(content.auditObject());
   }
 

@@ -27,6 +27,7 @@ class PageIT {
           "the graph leads from a Deployment to its nodes",
           "the chain shows live what a change sets off, and the history shows its diff",
           "an action that the user may not perform is disabled with the reason",
+          "a pasted manifest does not revert a change after the preview",
           "one shortcut leads to any view, kind or object",
           "the values of a Secret are hidden until asked for",
           "text from objects stays text",
@@ -59,7 +60,7 @@ class PageIT {
   void everyCasePassesOnAFollowerOfThree() throws Exception {
     try (Served cluster =
         Arrangement.follower().start(directory, "--nodes=2", "--controllers=*", "--scheduler")) {
-      run(List.of(), cluster.kubeconfig(), 42, Map.of());
+      run(List.of(), cluster.kubeconfig(), 67, Map.of());
     }
   }
 

@@ -8,6 +8,8 @@ import {html} from './core/html.js';
 import {IdentityProvider} from './core/identity.js';
 import {usePoll} from './core/poll.js';
 import {NO_NAMESPACE, setQuery, useRoute} from './core/route.js';
+import {keepScrollPositions} from './core/scroll.js';
+import {ActionProvider} from './object/actions.js';
 import {ObjectPage} from './object/page.js';
 import {Empty, whenLoaded} from './parts/common.js';
 import {Header} from './parts/header.js';
@@ -58,7 +60,7 @@ function App() {
   function content() {
     switch (view) {
       case 'overview':
-        return html`<${Overview} problems=${problems} diagnosis=${diagnosis} findings=${findings} kinds=${kinds.data} />`;
+        return html`<${Overview} problems=${problems} diagnosis=${diagnosis} findings=${findings} kinds=${kinds.data} namespace=${namespace} />`;
       case 'browse':
       case 'object':
         return whenLoaded(kinds.data ? {data: kinds.data} : kinds, (all) => objectView(route, all));
@@ -82,4 +84,5 @@ function App() {
     <main tabindex="-1">${content()}</main>`;
 }
 
-render(html`<${IdentityProvider}><${App} /><//>`, document.body.appendChild(document.createElement('div')));
+keepScrollPositions();
+render(html`<${IdentityProvider}><${ActionProvider}><${App} /><//><//>`, document.body.appendChild(document.createElement('div')));

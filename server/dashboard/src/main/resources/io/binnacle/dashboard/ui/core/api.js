@@ -1,13 +1,18 @@
 // Requests to the server that the page came from. Paths are relative, so they work behind any proxy.
 
+import {parseForDisplay} from './exact-json.js';
+
 /** @import {Kind} from './discovery.js' */
 
 const TIMEOUT_MILLIS = 15_000;
 const FIELD_MANAGER = 'binnacle-dashboard';
 
 export const DISCONNECTED = 0;
+export const BAD_REQUEST = 400;
 export const FORBIDDEN = 403;
 export const NOT_FOUND = 404;
+export const CONFLICT = 409;
+const GATEWAY_TIMEOUT = 504;
 
 export class ApiError extends Error {
   /** @param {number} status the HTTP status, or DISCONNECTED @param {string} message */
@@ -37,7 +42,7 @@ export function withQuery(path, query) {
  * @param {string} text
  */
 function segment(text) {
-  if (/^\.{0,2}$|[/%]/.test(text)) throw new ApiError(400, `"${text}" is not a valid name`);
+  if (/^\.{0,2}$|[/%]/.test(text)) throw new ApiError(BAD_REQUEST, `"${text}" is not a valid name`);
   return encodeURIComponent(text);
 }
 
@@ -60,16 +65,27 @@ export async function request(path, init) {
   throw new ApiError(response.status >= 500 ? DISCONNECTED : response.status, text.slice(0, 200).trim());
 }
 
-/** @param {string} path @param {RequestInit} [init] @returns {Promise<any>} */
-export async function json(path, init = {}) {
+/** @param {string} path @param {RequestInit} [init] */
+export async function responseText(path, init = {}) {
   const timeout = AbortSignal.timeout(TIMEOUT_MILLIS);
   const signal = init.signal ? AbortSignal.any([init.signal, timeout]) : timeout;
-  return (await request(path, {...init, signal})).json();
+  return (await request(path, {...init, signal})).text();
 }
 
+/** @param {string} path @param {RequestInit} [init] @returns {Promise<any>} */
+export const json = async (path, init) => parseForDisplay(await responseText(path, init));
+
 /** @param {string} method @param {string} path @param {Query} query @param {string} type @param {string} body */
-export const write = (method, path, query, type, body) =>
-  json(withQuery(path, {...query, fieldManager: FIELD_MANAGER}), {method, headers: {'Content-Type': type}, body});
+export async function write(method, path, query, type, body) {
+  const fieldManager = method !== 'DELETE' && FIELD_MANAGER;
+  try {
+    return await responseText(withQuery(path, {...query, fieldManager}), {method, headers: {'Content-Type': type}, body});
+  } catch (failure) {
+    const {status, message} = ApiError.of(failure);
+    const isUnknown = (status === DISCONNECTED || status === GATEWAY_TIMEOUT) && !query.dryRun;
+    throw new ApiError(status, isUnknown ? `${message}; the server may still have made the change` : message);
+  }
+}
 
 /** Yields the complete lines of a stream as they arrive. @param {Response} response */
 export async function* lineBatches(response) {

@@ -52,6 +52,9 @@ export function findKind(kinds, {apiVersion, kind}) {
   return [...kinds.values()].find((each) => each.group === group && each.kind === kind);
 }
 
+/** The names by which kubectl knows a kind, in lowercase and without its group. @param {Kind} kind */
+export const namesOf = ({plural, kind, shortNames}) => [plural, kind.toLowerCase(), ...shortNames];
+
 /** The kind in the plural, such as `ServiceCIDRs` or `NetworkPolicies`. @param {Kind} kind */
 export function pluralName({kind, plural}) {
   const stem = [kind, kind.slice(0, -1)].find((each) => plural.startsWith(each.toLowerCase()));

@@ -46,3 +46,10 @@ export const age = (time, now) => (time ? span((now - Date.parse(time)) / 1000) 
 
 /** The local time of day. @param {number | string} time */
 export const clock = (time) => new Date(time).toLocaleTimeString('en-GB');
+
+/** A terminal's control sequences, such as those for colors. */
+// eslint-disable-next-line no-control-regex
+const ESCAPE_SEQUENCE = /\x1b(\[[0-?]*[ -/]*[@-~]|[()][0-~])/g;
+
+/** @param {string} text of a log */
+export const withoutColors = (text) => text.replace(ESCAPE_SEQUENCE, '');

@@ -41,6 +41,9 @@ export const href = (path, query = {}) =>
 export const objectHref = ({resource, namespace, name}, tab, query) =>
   href(['object', resource, namespace || NO_NAMESPACE, name, ...(tab ? [tab] : [])], query);
 
+/** A link to the list that has an object. @param {{resource: string, namespace?: string}} object @param {Query} [query] */
+export const listHref = ({resource, namespace}, query) => href(['browse', resource], {...(namespace ? {namespace} : {}), ...query});
+
 /** Changes settings of the current view, without a new entry in the browser's history. @param {Query} changes */
 export function setQuery(changes) {
   const {path, query} = current();

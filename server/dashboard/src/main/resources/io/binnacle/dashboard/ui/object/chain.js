@@ -9,13 +9,14 @@ import {objectHref, setQuery} from '../core/route.js';
 import {Badge, Empty, ObjectLink, Panel, Select, whenLoaded} from '../parts/common.js';
 import {FieldChanges} from '../parts/diff.js';
 import {ActorName, Description, Evidence, StatusFilter, elapsed, lostStartText, moment, useHistory} from './changes.js';
-import {apiPath} from './subject.js';
+import {apiPath, diffQuery} from './subject.js';
 
 /** @import {Chain as Steps, Revision, Step} from '../core/types.js' */
 /** @import {Subject} from './subject.js' */
 
 const MAX_DEPTH = 4;
 const MAX_OPTION_LENGTH = 70;
+const INTERACTIVE_CLIENT = /^(kubectl|helm|binnacle-dashboard)/;
 
 /** A step that comes this long after the one before is set apart. */
 const PAUSE_SECONDS = 60;
@@ -85,17 +86,33 @@ function stepList(chain, subject, from, hideStatus) {
 
 /** @param {{subject: Subject, from: number, hideStatus: boolean}} props */
 function StepList({subject, from, hideStatus}) {
+  const query = {from, ...diffQuery(subject)};
   /** @param {AbortSignal} signal @param {Steps | undefined} known @returns {Promise<Steps>} */
   async function read(signal, known) {
     // A full chain does not change.
     if (known?.next) return known;
-    const chain = await json(apiPath('chain', subject, {from, known: known?.version}), {signal});
+    const chain = await json(apiPath('chain', subject, {...query, known: known?.version}), {signal});
     return known && chain.version === known.version ? known : chain;
   }
-  const chain = usePoll(apiPath('chain', subject, {from}), 0.5, read);
+  const chain = usePoll(apiPath('chain', subject, query), 0.5, read);
   const list = useMemo(() => chain.data && stepList(chain.data, subject, from, hideStatus), [chain.data, hideStatus]);
   return whenLoaded(chain, () => list);
 }
+
+/**
+ * Whether a write looks like a controller's response to the change that has started the chain, such as an annotation
+ * or a default. The API does not record that.
+ * @param {Revision} write @param {Revision} start
+ */
+function isResponse({type, actor, time, changes, omittedChanges}, start) {
+  if (type !== 'modified' || actor?.name === start.actor?.name) return false;
+  const isSoon = Date.parse(time ?? '') - Date.parse(start.time ?? '') < PAUSE_SECONDS * 1000;
+  const isOnlyMetadata = !omittedChanges && changes.every(({path}) => /^metadata\.(?!deletion)/.test(path));
+  return INTERACTIVE_CLIENT.test(actor?.name ?? '') ? isSoon && isOnlyMetadata : isSoon || isOnlyMetadata;
+}
+
+/** @param {Revision[]} causes the newest first */
+const latestStart = (causes) => causes.reduceRight((start, write) => (isResponse(write, start) ? start : write));
 
 /** @param {Revision} cause */
 function optionText({revision, time, description, actor}) {
@@ -117,7 +134,7 @@ export function Chain({subject, version, query}) {
       <${Select} label="Start" value=${from} options=${[...options]} onChange=${(/** @type {string} */ value) => setQuery({from: value})} />
     </span>`;
   // Without a cause, the chain has all that the store has retained.
-  const first = Number(from) || (causes[0]?.revision ?? 1);
+  const first = Number(from) || (causes.length ? latestStart(causes).revision : 1);
   return html`
     <${Panel} title="Chain of changes" note="writes to this object and its dependents" tools=${tools}>
       ${whenLoaded(history, () => html`<${StepList} subject=${subject} from=${first} hideStatus=${!!query.hideStatus} />`)}

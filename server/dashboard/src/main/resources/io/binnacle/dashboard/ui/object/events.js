@@ -9,7 +9,7 @@ import {StackedTable} from './stacked-table.js';
 
 /** @import {Kind} from '../core/discovery.js' */
 /** @import {Loaded} from '../core/poll.js' */
-/** @import {Reference} from '../core/types.js' */
+/** @import {Metadata, Reference} from '../core/types.js' */
 /** @typedef {Loaded<any[]> & {hasMore: boolean}} ObjectEvents the newest first */
 
 /** @param {string} value of a field selector */
@@ -19,11 +19,23 @@ const escaped = (value) => value.replace(/[\\,=]/g, '\\$&');
 const timeOf = (event) =>
   event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp;
 
-/** @param {Map<string, Kind>} kinds @param {Reference} object @returns {ObjectEvents} */
-export function useEvents(kinds, object) {
+/** False for the Events of an earlier object with the same name. @param {any} event @param {Metadata} metadata */
+function isAbout(event, {uid, name, annotations, creationTimestamp = ''}) {
+  const involved = event.involvedObject.uid;
+  if (!involved) return !(Date.parse(event.metadata.creationTimestamp) < Date.parse(creationTimestamp));
+  // Kubelets use the name as the UID of their Node, and another UID for a static Pod than its mirror has.
+  return [uid, name, annotations?.['kubernetes.io/config.mirror']].includes(involved);
+}
+
+/**
+ * @param {Map<string, Kind>} kinds @param {Reference} object
+ * @param {Metadata} [metadata] without it, all objects that have had the name are included
+ * @returns {ObjectEvents}
+ */
+export function useEvents(kinds, object, metadata) {
   const fieldSelector = `involvedObject.kind=${escaped(object.kind)},involvedObject.name=${escaped(object.name)}`;
   const table = useLiveTable(/** @type {Kind} */ (kinds.get('events')), object.namespace, {fieldSelector, includeObject: 'Object'});
-  const events = table.rows.map((row) => row.object);
+  const events = table.rows.map((row) => row.object).filter((event) => !metadata || isAbout(event, metadata));
   return {data: table.columns && events, error: table.error, hasMore: table.hasMore};
 }
 
@@ -48,5 +60,5 @@ export function EventTable({events}) {
     <//>`;
 }
 
-/** @param {{kinds: Map<string, Kind>, object: Reference}} props */
-export const Events = ({kinds, object}) => html`<${EventTable} events=${useEvents(kinds, object)} />`;
+/** @param {{kinds: Map<string, Kind>, object: Reference, metadata?: Metadata}} props */
+export const Events = ({kinds, object, metadata}) => html`<${EventTable} events=${useEvents(kinds, object, metadata)} />`;

@@ -1,6 +1,7 @@
 // Any JSON value as a tree. What is folded is not rendered, so an object can have any size and depth.
 
 import {useState} from 'preact/hooks';
+import {indentedJson} from '../core/exact-json.js';
 import {counted, shortened, whole} from '../core/format.js';
 import {html} from '../core/html.js';
 
@@ -22,10 +23,10 @@ function Fold({summary, startsOpen = false, content}) {
   return html`<details open=${isOpen} onToggle=${onToggle}><summary>${summary}</summary>${isOpen && content()}</details>`;
 }
 
-/** Parsing would round large numbers. @param {string} text */
+/** @param {string} text */
 function indented(text) {
   try {
-    return text.length > MAX_TEXT_LENGTH || /\d{16}/.test(text) ? text : JSON.stringify(JSON.parse(text), null, 2);
+    return text.length > MAX_TEXT_LENGTH ? text : indentedJson(text);
   } catch {
     return text;
   }

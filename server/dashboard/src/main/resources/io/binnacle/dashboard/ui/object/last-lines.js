@@ -1,7 +1,7 @@
 // The end of the log of a failing container.
 
 import {ApiError, FORBIDDEN, request, withQuery} from '../core/api.js';
-import {shortened} from '../core/format.js';
+import {shortened, withoutColors} from '../core/format.js';
 import {html} from '../core/html.js';
 import {usePoll} from '../core/poll.js';
 import {objectHref} from '../core/route.js';
@@ -23,7 +23,7 @@ async function readRun({namespace, pod, container}, previous, signal) {
   const init = {signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MILLIS)])};
   try {
     const response = await request(withQuery(path, {container, previous, tailLines: LINES, limitBytes: MAX_BYTES}), init);
-    const lines = (await response.text()).trimEnd().split('\n').slice(-LINES);
+    const lines = withoutColors(await response.text()).trimEnd().split('\n').slice(-LINES);
     return {previous, text: lines.map((line) => shortened(line, MAX_LINE_LENGTH)).join('\n'), why: 'The log is empty.'};
   } catch (failure) {
     const {status, message} = ApiError.of(failure);

@@ -4,7 +4,7 @@ import {findKind} from '../core/discovery.js';
 import {age} from '../core/format.js';
 import {html} from '../core/html.js';
 import {useNow} from '../core/poll.js';
-import {href} from '../core/route.js';
+import {listHref} from '../core/route.js';
 import {Definitions, ObjectLink, Panel} from '../parts/common.js';
 import {FieldTree} from './fields.js';
 
@@ -23,7 +23,7 @@ export function Metadata({kinds, kind, object: {metadata}}) {
     return html`<div>${owner.kind} <${ObjectLink} object=${link} /></div>`;
   });
   /** @param {[string, string]} label */
-  const chip = ([name, value]) => html`<a class="chip" href=${href(['browse', kind.id], {labels: `${name}=${value}`})}>${name}=${value}</a>`;
+  const chip = ([name, value]) => html`<a class="chip" href=${listHref({resource: kind.id, namespace}, {labels: `${name}=${value}`})}>${name}=${value}</a>`;
   const items = [
     ['Age', age(metadata.creationTimestamp, now)],
     ['Owners', owners],

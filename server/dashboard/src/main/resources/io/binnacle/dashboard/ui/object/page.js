@@ -5,7 +5,7 @@ import {NOT_FOUND} from '../core/api.js';
 import {pluralName} from '../core/discovery.js';
 import {html} from '../core/html.js';
 import {usePoll} from '../core/poll.js';
-import {href, objectHref} from '../core/route.js';
+import {listHref, objectHref} from '../core/route.js';
 import {Badge, Checkbox, Empty, whenLoaded} from '../parts/common.js';
 import {Actions} from './actions.js';
 import {Chain} from './chain.js';
@@ -39,7 +39,9 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
   function content() {
     // A link can name any tab, and the fields of another kind can have any shape.
     if (!tabs.some(([id]) => id === tab)) return html`<${Empty}>This tab does not exist.<//>`;
-    if (tab === 'events') return html`<${Events} kinds=${kinds} object=${object} />`;
+    // Which Events belong to the object depends on its UID.
+    const isLoading = !details.data && !details.error;
+    if (tab === 'events' && !isLoading) return html`<${Events} kinds=${kinds} object=${object} metadata=${current?.object.metadata} />`;
     if (tab === 'history') return html`<${HistoryTimeline} subject=${subject} version=${version} query=${query} />`;
     if (tab === 'chain') return html`<${Chain} subject=${subject} version=${version} query=${query} />`;
     if (isMissing) return null;
@@ -49,7 +51,7 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
           return html`<${Yaml} text=${data.yaml} />`;
         case 'logs':
           if (isWorkload(kind)) return html`<${WorkloadLogs} kinds=${kinds} subject=${subject} query=${query} />`;
-          return html`<${Logs} subject=${subject} pod=${data.object} query=${query} />`;
+          return html`<${Logs} subject=${subject} pod=${data} query=${query} />`;
         case 'graph':
           return html`<${Graph} subject=${subject} />`;
         default:
@@ -61,11 +63,11 @@ export function ObjectPage({kinds, kind, object, tab, query}) {
   return html`
     <header class="heading">
       <div>
-        <small><a href=${href(['browse', kind.id])}>${pluralName(kind)}</a>${object.namespace && ` in ${object.namespace}`}</small>
+        <small><a href=${listHref(object)}>${pluralName(kind)}</a>${object.namespace && ` in ${object.namespace}`}</small>
         <h1>${object.name} ${health?.reason && html`<${Badge} level=${health.level}>${health.reason}<//>`}</h1>
       </div>
       ${kind.id === 'secrets' && html`<${Checkbox} label="Show values" isChecked=${showsSecrets} onChange=${setShowsSecrets} />`}
-      ${current && html`<${Actions} subject=${subject} current=${current.object} onWritten=${() => setWrites(writes + 1)} />`}
+      ${current && html`<${Actions} subject=${subject} current=${current.object} onWritten=${() => setWrites((count) => count + 1)} />`}
     </header>
     ${health?.message && html`<p class="notice ${health.level}">${health.message}</p>`}
     ${isMissing && html`<p class="notice">This ${kind.kind} does not exist. If it was deleted recently, its history is still available.</p>`}

@@ -56,7 +56,7 @@ function fieldPanel(title, value) {
 
 /** @param {{kinds: Map<string, Kind>, subject: Subject, details: Details}} props */
 export function Summary({kinds, subject, details: {object, health}}) {
-  const events = useEvents(kinds, subject.object);
+  const events = useEvents(kinds, subject.object, object.metadata);
   const OfKind = SUMMARIES.get(subject.kind.id) ?? OtherSummary;
   const hasConditions = Array.isArray(object.status?.conditions);
   const shownElsewhere = ['apiVersion', 'kind', 'metadata', 'spec', 'status', ...(OfKind === DataSummary ? ['data'] : [])];

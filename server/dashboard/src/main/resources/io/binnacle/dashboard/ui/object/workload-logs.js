@@ -16,7 +16,7 @@ import {keyOf, readDetails} from './subject.js';
 /** @param {{subject: Subject, query: Record<string, string>, podSelect: Children}} props */
 function PodLogs({subject, query, podSelect}) {
   const details = usePoll(keyOf(subject), 2, (signal) => readDetails(subject, {resourceVersion: '0'}, signal));
-  return whenLoaded(details, ({object}) => html`<${Logs} subject=${subject} pod=${object} query=${query} podSelect=${podSelect} />`);
+  return whenLoaded(details, (pod) => html`<${Logs} subject=${subject} pod=${pod} query=${query} podSelect=${podSelect} />`);
 }
 
 /** @param {{kinds: Map<string, Kind>, subject: Subject, query: Record<string, string>}} props */

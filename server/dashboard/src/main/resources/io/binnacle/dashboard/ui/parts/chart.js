@@ -64,10 +64,11 @@ function createPlot(element, labels, format) {
  * @param {string} props.title
  * @param {string} [props.note]
  * @param {string[]} props.labels one for each line
- * @param {uPlot.AlignedData} props.data the times in seconds, then the values of each line
+ * @param {uPlot.AlignedData} props.data the times in seconds, then the values of each line; null is a gap
  * @param {(value: number) => string} props.format
+ * @param {boolean} props.isStale whether the last values are no longer current
  */
-export function Chart({title, note, labels, data, format}) {
+export function Chart({title, note, labels, data, format, isStale}) {
   const container = useRef(/** @type {HTMLElement | null} */ (null));
   const plot = useRef(/** @type {uPlot | null} */ (null));
   useEffect(() => {
@@ -88,6 +89,11 @@ export function Chart({title, note, labels, data, format}) {
       created.destroy();
     };
   }, []);
-  useEffect(() => plot.current?.setData(data), [data]);
-  return html`<${Panel} title=${title} note=${note}><div class="chart" ref=${container}></div><//>`;
+  useEffect(() => {
+    // The legend shows the last point as the value of now.
+    const [times, ...lines] = data.map((values) => [...values]);
+    const endingInGap = [[...times, Date.now() / 1000], ...lines.map((values) => [...values, null])];
+    plot.current?.setData(isStale ? /** @type {uPlot.AlignedData} */ (endingInGap) : data);
+  }, [data, isStale]);
+  return html`<${Panel} title=${title} note=${isStale ? 'no current data' : note}><div class="chart" ref=${container}></div><//>`;
 }

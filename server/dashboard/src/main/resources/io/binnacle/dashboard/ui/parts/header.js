@@ -1,7 +1,7 @@
 // The bar at the top: the cluster and the user, navigation, the cluster's state, the namespace picker and the theme.
 
 import {useEffect, useState} from 'preact/hooks';
-import {DISCONNECTED} from '../core/api.js';
+import {DISCONNECTED, NOT_FOUND} from '../core/api.js';
 import {html} from '../core/html.js';
 import {useIdentity} from '../core/identity.js';
 import {problemState} from '../core/problems.js';
@@ -28,6 +28,7 @@ const OTHER_NAMESPACE = '?';
 
 /** @param {Loaded<Problems>} problems @param {Finding[]} findings @returns {[string, string]} level and text */
 function stateOf({data, error}, findings) {
+  if (error?.status === NOT_FOUND) return ['warning', 'No such namespace'];
   if (error) return ['error', error.status === DISCONNECTED ? 'Disconnected' : 'Unavailable'];
   if (!data) return ['unknown', 'Loading'];
   return problemState(data, findings);

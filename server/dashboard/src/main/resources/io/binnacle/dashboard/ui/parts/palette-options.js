@@ -1,6 +1,6 @@
 // What the palette offers for a text: views, kinds and objects, the best match first.
 
-import {pluralName} from '../core/discovery.js';
+import {namesOf, pluralName} from '../core/discovery.js';
 import {href, objectHref} from '../core/route.js';
 
 /** @import {Kind} from '../core/discovery.js' */
@@ -30,7 +30,7 @@ const kindOption = (kind, wanted) => ({
   href: href(['browse', kind.id]),
   name: pluralName(kind),
   note: kind.group ? `List, ${kind.group}` : 'List',
-  rank: rankOfView([kind.plural, kind.kind.toLowerCase(), ...kind.shortNames, ...(wanted.includes('.') ? [kind.id] : [])], wanted),
+  rank: rankOfView(namesOf(kind).map((name) => (wanted.includes('.') ? `${name}.${kind.group}` : name)), wanted),
 });
 
 /** @param {Reference} object @param {string} wanted @returns {Option} */

@@ -6,8 +6,8 @@ import {Definitions, ObjectLink, Panel} from '../parts/common.js';
 /** @import {SummaryProps} from '../object/summary.js' */
 
 /** Only Events have the reason, and they expire. @param {SummaryProps} props */
-function whyPending({object: {metadata, spec}, events}) {
-  const last = events.data?.find(({involvedObject}) => involvedObject.uid === metadata.uid);
+function whyPending({object: {spec}, events}) {
+  const last = events.data?.[0];
   if (last) return html`<p class="notice ${last.type === 'Warning' ? 'warning' : ''}"><b>${last.reason}.</b> ${last.message}</p>`;
   const awaited = spec.storageClassName ? `a volume of the StorageClass ${spec.storageClassName}` : 'a matching PersistentVolume without a StorageClass';
   return html`<p class="notice">Waiting for ${spec.volumeName ? `the PersistentVolume ${spec.volumeName}` : awaited}.</p>`;

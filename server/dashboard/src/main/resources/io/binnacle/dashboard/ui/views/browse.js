@@ -22,11 +22,13 @@ const EVENTS = ['events', 'events.events.k8s.io'];
 function Filter({name, value, label, hint, shortcut}) {
   const input = useRef(/** @type {HTMLElement | null} */ (null));
   const [text, setText] = useState(value);
+  // The URL lags behind the typing, so only a change from elsewhere, such as Back, replaces the text.
+  const lastSet = useRef(value);
   useEffect(() => {
-    if (document.activeElement !== input.current) setText(value);
+    if (value !== lastSet.current) setText((lastSet.current = value));
   }, [value]);
   useEffect(() => {
-    const timer = setTimeout(() => text !== value && setQuery({[name]: text}), TYPING_MILLIS);
+    const timer = setTimeout(() => text !== lastSet.current && setQuery({[name]: (lastSet.current = text)}), TYPING_MILLIS);
     return () => clearTimeout(timer);
   }, [text]);
   useEffect(() => {

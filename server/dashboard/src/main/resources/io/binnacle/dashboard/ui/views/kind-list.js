@@ -1,7 +1,7 @@
 // The navigation between kinds: a sidebar, or a menu on narrow screens.
 
 import {useState} from 'preact/hooks';
-import {pluralName} from '../core/discovery.js';
+import {namesOf, pluralName} from '../core/discovery.js';
 import {html} from '../core/html.js';
 import {href} from '../core/route.js';
 import {Select, valueOf} from '../parts/common.js';
@@ -35,7 +35,7 @@ export function KindList({kinds, selected}) {
   const groups = grouped(kinds);
   const wanted = filter.trim().toLowerCase();
   /** @param {Kind} kind */
-  const matches = (kind) => kind.id.includes(wanted) || kind.shortNames.includes(wanted);
+  const matches = (kind) => namesOf(kind).some((name) => `${name}.${kind.group}`.includes(wanted));
   /** @param {Kind} kind */
   const link = (kind) => html`
     <a key=${kind.id} href=${href(['browse', kind.id])} aria-current=${kind.id === selected.id ? 'page' : null}>${pluralName(kind)}</a>`;

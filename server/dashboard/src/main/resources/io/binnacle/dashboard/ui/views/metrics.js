@@ -1,5 +1,6 @@
 // The load of the server that the dashboard is connected to.
 
+import {useRef} from 'preact/hooks';
 import {json} from '../core/api.js';
 import {bytes, duration, rounded, span, tenths, whole} from '../core/format.js';
 import {html} from '../core/html.js';
@@ -11,20 +12,28 @@ import {MissingAccess, isAllowed} from './missing-access.js';
 
 /** @import {Loaded} from '../core/poll.js' */
 /** @import {Load, Objects, RequestTotal, Status} from '../core/types.js' */
-/** @template T @typedef {{time: number, value: T}[]} Samples the oldest first; times in seconds */
+/** @template T @typedef {{time: number, value: T, followsGap: boolean}[]} Samples the oldest first; times in seconds */
 
 const POLL_SECONDS = 3;
 
 /** The number of samples over which a rate is averaged. */
 const SMOOTHING = 4;
 
+/** Longer times without a sample are gaps, such as those while the tab was hidden. */
+const GAP_SECONDS = 5 * POLL_SECONDS;
+
 /** @template T @param {string} path @param {number} seconds to keep @returns {Loaded<Samples<T>>} */
-const useSamples = (path, seconds) =>
-  usePoll(path, POLL_SECONDS, async (signal, /** @type {Samples<T>} */ previous = []) => {
+function useSamples(path, seconds) {
+  const failures = useRef(0);
+  return usePoll(path, POLL_SECONDS, async (signal, /** @type {Samples<T>} */ previous = []) => {
+    const followsFailure = failures.current++ > 0;
     const value = await json(path, {signal});
+    failures.current = 0;
     const time = Date.now() / 1000;
-    return [...previous.filter((sample) => time - sample.time <= seconds), {time, value}];
+    const followsGap = followsFailure || time - (previous.at(-1)?.time ?? time) > GAP_SECONDS;
+    return [...previous.filter((sample) => time - sample.time <= seconds), {time, value, followsGap}];
   });
+}
 
 /** Returns the newest sample, and the oldest other one of the same process. @param {Samples<Load>} samples */
 function endsOf(samples) {
@@ -46,35 +55,49 @@ function processFigures(samples) {
   return html`<${Definitions} style="figures" items=${items} />`;
 }
 
-/** @param {Samples<Load>} samples */
-function requestCharts(samples) {
-  const {time, now: {recent}} = endsOf(samples);
+/** @param {Samples<Load>} samples @param {boolean} isStale */
+function requestCharts(samples, isStale) {
+  const {time, now: {recent, process}} = endsOf(samples);
   const times = recent.successes.map((_, index, all) => time - (all.length - 1 - index) * recent.intervalSeconds);
+  // The server also reports the intervals before its startup.
   const rates = [recent.successes, recent.clientErrors, recent.serverErrors].map((counts) =>
-    counts.map((count) => count / recent.intervalSeconds));
+    counts.map((count, index) => (time - times[index] > process.uptimeSeconds ? null : count / recent.intervalSeconds)));
   // An interval without requests has no latency.
   const latencies = [recent.medianSeconds, recent.percentile99Seconds].map((all) => all.map((each) => each || null));
   return html`
-    <${Chart} title="Requests per second" labels=${['OK', '4xx', '5xx']} data=${[times, ...rates]} format=${rounded} />
-    <${Chart} title="Request latency" labels=${['Median', '99th percentile']} data=${[times, ...latencies]} format=${duration} />`;
+    <${Chart} title="Requests per second" labels=${['OK', '4xx', '5xx']} data=${[times, ...rates]} format=${rounded} isStale=${isStale} />
+    <${Chart} title="Request latency" labels=${['Median', '99th percentile']} data=${[times, ...latencies]} format=${duration} isStale=${isStale} />`;
 }
 
-/** @param {Samples<Status>} all */
-function storeCharts(all) {
-  const samples = all.filter(({value}) => value.store.revision !== undefined);
+/** Averages over the last samples, but not across a gap. @param {Samples<Status>} samples @param {number} index */
+function commitRate(samples, index) {
+  const start = samples.findLastIndex(({followsGap, value}, each) => each <= index && (followsGap || value.store.revision === undefined));
+  const [earlier, later] = [samples[Math.max(0, start, index - SMOOTHING)], samples[index]];
+  const [from, to] = [earlier, later].map(({value}) => value.store.revision);
+  return earlier === later || from === undefined || to === undefined ? null : Math.max(0, to - from) / (later.time - earlier.time);
+}
+
+/**
+ * The lag of a member is unknown without a leader, or if the leader cannot reach it.
+ * @param {Status} status @param {string} [name] selects one member
+ */
+function worstLag({members = [], health}, name) {
+  const selected = members.filter((member) => !name || member.name === name);
+  return health.leader && selected.length && selected.every(({reachable}) => reachable) ? Math.max(...selected.map(({lag}) => lag)) : null;
+}
+
+/** @param {Samples<Status>} samples @param {boolean} isStale */
+function storeCharts(samples, isStale) {
   const note = 'since this view was opened';
   const times = samples.map(({time}) => time);
-  const revisions = samples.map(({value}) => value.store.revision ?? 0);
-  const commits = revisions.map((revision, index) => {
-    const earlier = Math.max(0, index - SMOOTHING);
-    return index ? Math.max(0, revision - revisions[earlier]) / (times[index] - times[earlier]) : null;
-  });
-  const own = samples.map(({value: {members, self}}) => members?.find(({name}) => name === self)?.lag ?? null);
-  const slowest = samples.map(({value: {members = []}}) => Math.max(0, ...members.map((each) => (each.reachable ? each.lag : 0))));
+  const commits = samples.map((_, index) => commitRate(samples, index));
+  const own = samples.map(({value, followsGap}) => (followsGap ? null : worstLag(value, value.self)));
+  const slowest = samples.map(({value, followsGap}) => (followsGap ? null : worstLag(value)));
   return html`
-    <${Chart} title="Commits per second" note=${note} labels=${['Commits']} data=${[times, commits]} format=${rounded} />
+    <${Chart} title="Commits per second" note=${note} labels=${['Commits']} data=${[times, commits]} format=${rounded} isStale=${isStale} />
     ${samples.some(({value}) => (value.members?.length ?? 0) > 1) && html`
-      <${Chart} title="Replication lag, log entries" note=${note} labels=${['This member', 'Slowest member']} data=${[times, own, slowest]} format=${rounded} />`}`;
+      <${Chart} title="Replication lag, log entries" note=${note} labels=${['This member', 'Slowest member']}
+        data=${[times, own, slowest]} format=${rounded} isStale=${isStale} />`}`;
 }
 
 /** @param {Samples<Load>} samples */
@@ -126,7 +149,7 @@ export function Metrics() {
     <h1 class="unseen">Metrics</h1>
     <${MissingAccess} paths=${{load, status, objects}} />
     ${isAllowed(load) && html`<${Panel} title="Process">${whenLoaded(load, processFigures)}<//>`}
-    <div class="pair">${load.data && requestCharts(load.data)}${status.data && storeCharts(status.data)}</div>
+    <div class="pair">${load.data && requestCharts(load.data, !!load.error)}${status.data && storeCharts(status.data, !!status.error)}</div>
     <div class="pair tall">
       ${isAllowed(load) && html`<${Panel} title="Requests" note=${period}>${whenLoaded(load, requestTable)}<//>`}
       ${isAllowed(objects) && html`<${Panel} title="Objects">${whenLoaded(objects, objectTable)}<//>`}

@@ -1,7 +1,7 @@
 // What is wrong, and why: one row for each cause, worst first.
 
 import {useState} from 'preact/hooks';
-import {FORBIDDEN} from '../core/api.js';
+import {FORBIDDEN, NOT_FOUND} from '../core/api.js';
 import {findKind} from '../core/discovery.js';
 import {age, counted, shortened, whole} from '../core/format.js';
 import {html} from '../core/html.js';
@@ -141,8 +141,12 @@ const allClear = ({forbidden, startingPods}) => !forbidden.includes('pods') && h
     ${startingPods > 0 && html`<small>${counted(startingPods, 'Pod')} still starting</small>`}
   </p>`;
 
-/** @param {{problems: Loaded<Problems>, diagnosis: Loaded<Diagnosis>, findings: Finding[], kinds?: Map<string, Kind>}} props */
-export function Overview({problems, diagnosis, findings, kinds}) {
+/**
+ * @param {{problems: Loaded<Problems>, diagnosis: Loaded<Diagnosis>, findings: Finding[], kinds?: Map<string, Kind>,
+ *   namespace: string}} props
+ */
+export function Overview({problems, diagnosis, findings, kinds, namespace}) {
+  if (problems.error?.status === NOT_FOUND) return html`<p class="notice warning" role="alert">The namespace "${namespace}" does not exist.</p>`;
   const urgent = findings.filter(({severity}) => severity !== 'info');
   const advice = sharedFindings(findings.filter(({severity}) => severity === 'info'));
   /** @param {SharedFinding[]} some */
