@@ -54,7 +54,7 @@ updates:
         patterns: ['*']
     # These provide the types of the libraries in the jar, so they follow the WebJars in server/dashboard.
     ignore:
-      - dependency-name: '@types/diff'
+      - dependency-name: diff
       - dependency-name: htm
       - dependency-name: preact
       - dependency-name: uplot

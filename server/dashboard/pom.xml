@@ -18,8 +18,7 @@
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
-    <!-- The newest WebJar. CVE-2026-24001 is in the parser of patches, which the dashboard does not call. -->
-    <jsdiff.version>5.1.0</jsdiff.version>
+    <jsdiff.version>8.0.4</jsdiff.version>
     <skipTests>${unit-tests.in-build}</skipTests>
   </properties>
 

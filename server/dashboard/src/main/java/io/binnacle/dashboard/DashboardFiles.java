@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class DashboardFiles {
   static final String ROOT = "/binnacle/ui";
 
-  private static final Pattern FILE = Pattern.compile("[a-z-]+(/[a-z-]+)?\\.(js|css)");
+  private static final Pattern FILE = Pattern.compile("[a-z-]+(/[a-z-]+){0,4}\\.(js|css)");
   private static final Pattern IMPORT_MAP =
       Pattern.compile("<script type=\"importmap\">(.*?)</script>", Pattern.DOTALL);
 

@@ -1,6 +1,6 @@
 // A three-way merge of texts, by lines.
 
-import {diffArrays} from 'diff';
+import {diffArrays} from 'diff/libesm/diff/array.js';
 
 /** @typedef {{from: number, to: number, lines: string[], isMine: boolean}} Replacement of the original's lines before `to` */
 

@@ -1,6 +1,6 @@
 // Diffs of fields and of texts.
 
-import {structuredPatch} from 'diff';
+import {structuredPatch} from 'diff/libesm/patch/create.js';
 import {counted} from '../core/format.js';
 import {html} from '../core/html.js';
 import {Empty} from './common.js';
