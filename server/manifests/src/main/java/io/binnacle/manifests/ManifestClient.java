@@ -134,6 +134,12 @@ public final class ManifestClient {
     }
   }
 
+  /// Checks a patch, and stores nothing. Drops the server's warnings.
+  public void dryRunPatch(GroupVersionResource resource, ObjectKey key, Patch patch)
+      throws ApiFailure {
+    plain.forDryRun().patch(resource, key, "", patch);
+  }
+
   /// Returns why server-side apply cannot express an object or rejects its metadata, and stores
   /// nothing.
   public Optional<String> whyNotApplicable(GroupVersionResource resource, ObjectValue object) {

@@ -63,7 +63,8 @@ final class ManifestReader {
   static List<ManifestObject> read(String file, String text, ManifestProblem.Handler problems)
       throws ManifestException {
     // The line breaks stay, for the line numbers.
-    String manifests = HELM_PULL.matcher(text).replaceAll(pull -> pull.group().replaceAll(".", ""));
+    String manifests =
+        HELM_PULL.matcher(text).replaceAll(pull -> pull.group().replaceAll("[^\\r\\n]", ""));
     return new ManifestReader(file, Mode.CHECKED, problems).readAll(manifests);
   }
 

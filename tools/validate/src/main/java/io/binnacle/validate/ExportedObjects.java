@@ -81,6 +81,27 @@ final class ExportedObjects {
     };
   }
 
+  /// Returns a manifest with what the server has set in the stored object and requires again.
+  static ObjectValue asReplacement(ManifestObject object, ObjectValue stored) {
+    ObjectValue value = copy(stored, object.value(), "metadata", "resourceVersion");
+    if (object.is("Job.batch") && !value.flag("spec", "manualSelector")) {
+      value = copy(stored, value, "spec", "selector");
+      for (String label : JOB_LABELS) {
+        value = copy(stored, value, "spec", "template", "metadata", "labels", label);
+      }
+    }
+    return value;
+  }
+
+  /// Leaves a field that the target has as it is.
+  private static ObjectValue copy(ObjectValue source, ObjectValue target, String... path) {
+    return target
+        .at(path)
+        .or(() -> source.at(path))
+        .map(value -> target.withAt(value, path))
+        .orElse(target);
+  }
+
   private static ObjectValue withoutSelector(ObjectValue job) {
     ObjectValue plain = job.withoutAt("spec", "selector");
     for (String label : JOB_LABELS) {

@@ -3,7 +3,6 @@ package io.binnacle.validate;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.kernel.operation.Metadata;
-import io.binnacle.manifests.ManifestCheck;
 import io.binnacle.manifests.ManifestClient;
 import io.binnacle.manifests.ManifestObject;
 import io.binnacle.manifests.ManifestProblem.Severity;
@@ -29,7 +28,7 @@ final class ExportedUpgrade {
 
   /// The cluster fills in immutable fields of these kinds, which no manifest has had.
   private static final Set<String> COMPLETED_BY_CLUSTER =
-      Set.of("Job.batch", "PersistentVolume", "PersistentVolumeClaim", "Pod");
+      Set.of("PersistentVolume", "PersistentVolumeClaim", "Pod");
 
   private final ManifestClient client;
   private final GroupVersionResource resource;
@@ -57,13 +56,15 @@ final class ExportedUpgrade {
         : replaceOrMerge(object);
   }
 
-  /// Without owners, an omitted field may or may not be removed.
+  /// Without owners, an omitted field may be removed, or may stay because it is a default.
   private ObjectValue replaceOrMerge(ManifestObject object) throws ApiFailure {
     ObjectValue stored = client.requests().fetch(resource, keyOf(object), "").orElseThrow();
-    Value version = stored.at("metadata", "resourceVersion").orElseThrow();
+    Optional<ApiFailure> ofKeeping = whyNotMergeable(object);
     try {
-      return client.replace(
-          resource, object.value().withAt(version, "metadata", "resourceVersion"));
+      ObjectValue replaced =
+          client.replace(resource, ExportedObjects.asReplacement(object, stored));
+      ofKeeping.ifPresent(failure -> reportDoubt(object, "keeps", failure));
+      return replaced;
     } catch (ApiFailure ofRemoval) {
       ObjectValue merged;
       try {
@@ -71,15 +72,31 @@ final class ExportedUpgrade {
       } catch (ApiFailure ofMerge) {
         throw ofRemoval;
       }
-      report.add(
-          object.problem(
-              Severity.INCOMPLETE,
-              "",
-              "the upgrade fails if it removes the fields that this manifest omits; export the old"
-                  + " object with --show-managed-fields, or add its manifest with --from: "
-                  + ofRemoval.status().message()));
+      reportDoubt(object, "removes", ofRemoval);
       return merged;
     }
+  }
+
+  /// A merge patch keeps the omitted fields, but not the omitted list items, which are no defaults.
+  private Optional<ApiFailure> whyNotMergeable(ManifestObject object) {
+    try {
+      client.dryRunPatch(resource, keyOf(object), Patch.merge(object.value()));
+      return Optional.empty();
+    } catch (ApiFailure e) {
+      return Optional.of(e);
+    }
+  }
+
+  private void reportDoubt(ManifestObject object, String action, ApiFailure failure) {
+    report.add(
+        object.problem(
+            Severity.INCOMPLETE,
+            "",
+            "the upgrade fails if it "
+                + action
+                + " the fields that this manifest omits; export the old"
+                + " object with --show-managed-fields, or add its manifest with --from: "
+                + failure.status().message()));
   }
 
   private static Optional<ObjectValue> lastApplied(ObjectValue exported) {
@@ -97,14 +114,17 @@ final class ExportedUpgrade {
 
   /// Lets the server turn a manifest into a set of fields; empty if it no longer fits the object.
   private Optional<ObjectValue> fieldsOf(ObjectValue manifest, ManifestObject object) {
+    // A copy of an object keeps the annotation of the original.
     ObjectKey key = keyOf(object);
     ObjectValue named =
-        object.with(manifest).forApply().withAt(Value.of(key.name()), "metadata", "name");
+        object
+            .with(manifest)
+            .forApply()
+            .withAt(Value.of(key.name()), "metadata", "name")
+            .withAt(Value.of(key.namespace()), "metadata", "namespace");
     try {
       return fields(
-          client.dryRunApply(
-              resource,
-              ManifestCheck.inNamespace(named, !key.namespace().isEmpty(), key.namespace())),
+          client.dryRunApply(resource, named),
           ManifestClient.FIELD_MANAGER::equals,
           "Apply"::equals);
     } catch (ApiFailure e) {

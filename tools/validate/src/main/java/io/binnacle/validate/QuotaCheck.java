@@ -141,9 +141,8 @@ final class QuotaCheck {
               .problem(
                   Severity.UNCHECKED,
                   "",
-                  "quota "
-                      + quota.source().name()
-                      + " is checked for one Pod, but each Node gets one"));
+                  "each Node gets one, but only one is counted against quota: "
+                      + quota.source().name()));
     }
   }
 

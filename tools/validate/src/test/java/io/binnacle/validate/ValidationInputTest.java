@@ -80,8 +80,9 @@ class ValidationInputTest {
         {apiVersion: v1, kind: Secret, metadata: {name: a}, data: {a: %1$s}, sops: {version: 3.9.0}}
         ---
         {apiVersion: %1$s, kind: %1$s, sops: {version: 3.9.0}}
-        """;
-    Files.writeString(folder.resolve("a.yaml"), text.formatted(encrypted));
+        """
+            .formatted(encrypted);
+    Files.writeString(folder.resolve("a.yaml"), text);
 
     ValidationInput input = read();
 

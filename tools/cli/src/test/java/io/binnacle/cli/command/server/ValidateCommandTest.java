@@ -128,13 +128,11 @@ class ValidateCommandTest {
   void aLargeObjectFailsWithSomeOrAllClients(int size, String limit, int status, String message)
       throws Exception {
     String pod =
-        "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, args: [%s]}]}}";
+        "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, args: [%s]}]}}"
+            .formatted("x".repeat(size));
 
     CommandRun run =
-        validate(
-            Files.writeString(folder.resolve("a.yaml"), pod.formatted("x".repeat(size))),
-            "--max-object-size",
-            limit);
+        validate(Files.writeString(folder.resolve("a.yaml"), pod), "--max-object-size", limit);
 
     assertThat(run.out()).contains(message);
     assertThat(run.status()).isEqualTo(status);

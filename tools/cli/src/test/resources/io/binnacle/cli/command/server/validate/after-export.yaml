@@ -21,3 +21,29 @@ metadata: {name: flux, annotations: {kustomize.toolkit.fluxcd.io/force: enabled}
 spec:
   template:
     spec: {restartPolicy: Never, containers: [{name: c, image: b}]}
+---
+apiVersion: apps/v1 # unchecked: the upgrade fails if it keeps the fields
+kind: Deployment
+metadata: {name: defaulted}
+spec:
+  strategy: {type: Recreate}
+  selector: {matchLabels: {a: b}}
+  template:
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: a}]}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: copied}, immutable: true, data: {a: a}} # error: field is immutable
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: same}
+spec:
+  template:
+    spec: {restartPolicy: Never, containers: [{name: c, image: a, args: [a]}]}
+---
+apiVersion: batch/v1 # unchecked: the upgrade fails if it removes the fields
+kind: Job
+metadata: {name: less}
+spec:
+  template:
+    spec: {restartPolicy: Never, containers: [{name: c, image: a}]}

@@ -64,3 +64,45 @@ spec:
     spec:
       template: # error: after the upgrade, its Pods: violates PodSecurity
         spec: {restartPolicy: Never, hostPID: true, containers: [{name: c, image: a}]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: defaulted, uid: g, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec:
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}
+  selector: {matchLabels: {a: b}}
+  template:
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: a}]}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: copied
+  uid: h
+  creationTimestamp: "2025-01-01T00:00:00Z"
+  annotations:
+    kubectl.kubernetes.io/last-applied-configuration: |
+      {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"original","namespace":"other"},"immutable":true,"data":{"a":"a","b":"b"}}
+immutable: true
+data: {a: a, b: b}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: same, uid: same, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec:
+  selector: {matchLabels: {batch.kubernetes.io/controller-uid: same}}
+  template:
+    metadata:
+      labels: {batch.kubernetes.io/controller-uid: same, controller-uid: same, batch.kubernetes.io/job-name: same, job-name: same}
+    spec: {restartPolicy: Never, containers: [{name: c, image: a, args: [a]}]}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: less, uid: less, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec:
+  selector: {matchLabels: {batch.kubernetes.io/controller-uid: less}}
+  template:
+    metadata:
+      labels: {batch.kubernetes.io/controller-uid: less, controller-uid: less, batch.kubernetes.io/job-name: less, job-name: less}
+    spec: {restartPolicy: Never, containers: [{name: c, image: a, args: [a]}]}
