@@ -29,6 +29,11 @@ record HelmChart(String module, String folder) {
   ///
   /// @param work where commands run
   String rendered(Path work, String namespace) throws Exception {
+    return rendered(work, namespace, "");
+  }
+
+  /// @param values as `helm --set` takes them
+  String rendered(Path work, String namespace, String values) throws Exception {
     return run(
         work,
         GoProgram.HELM.path().toString(),
@@ -36,6 +41,8 @@ record HelmChart(String module, String folder) {
         "release",
         path().toString(),
         "--include-crds",
+        "--set",
+        values,
         "--namespace",
         namespace);
   }

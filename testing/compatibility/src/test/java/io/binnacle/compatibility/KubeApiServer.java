@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// kube-apiserver itself, with its objects in servers of etcd's protocol.
 final class KubeApiServer implements Served {
-  private static final String TOKEN = "administrator";
+  static final String TOKEN = "administrator";
 
   private final Path folder;
   private final int port = ReservedPorts.next();
@@ -44,12 +44,14 @@ final class KubeApiServer implements Served {
             "--cert-dir=.",
             "--token-auth-file=tokens.csv",
             "--authorization-mode=RBAC",
-            // Nobody makes accounts without kube-controller-manager.
-            "--disable-admission-plugins=ServiceAccount",
             "--service-cluster-ip-range=10.96.0.0/16",
             "--service-account-issuer=https://127.0.0.1",
             "--service-account-key-file=" + first.file("client.crt"),
             "--service-account-signing-key-file=" + first.file("client.key")));
+    if (more.stream().noneMatch(flag -> flag.startsWith("--disable-admission-plugins="))) {
+      // Nobody makes accounts without kube-controller-manager.
+      command.add("--disable-admission-plugins=ServiceAccount");
+    }
     command.addAll(more);
     process = Background.start(command, folder, Map.of());
   }

@@ -38,6 +38,7 @@ public final class Suite {
   public static final String RECORD_ETCDCTL = "record-etcdctl";
   public static final String SOAK = "soak";
   public static final String UPSTREAM_COMPONENTS = "upstream-components";
+  public static final String VALIDATE_CHARTS = "validate-charts";
   public static final String VALIDATION = "validation";
 
   private Suite() {}
