@@ -60,7 +60,7 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <version>4.35.1</version>
+      <version>4.37.1</version>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -28,6 +28,7 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - uses: ./.github/actions/set-up-maven
       - run: mvn --batch-mode --no-transfer-progress verify
       - name: Upload test reports
         if: failure()
@@ -53,9 +54,10 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - uses: ./.github/actions/set-up-maven
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           check-latest: true
           cache-dependency-path: testing/compatibility/go/newest/go.sum
       - name: Install

@@ -63,6 +63,7 @@ jobs:
           # This Java is bundled, and virtual threads can hang on earlier updates.
           java-version: '^25.0.4'
           check-latest: true
+      - uses: ./.github/actions/set-up-maven
       - run: mvn --batch-mode --no-transfer-progress -Ppackages -DskipTests package
       - name: Collect the assets
         run: |
@@ -103,6 +104,7 @@ jobs:
           java-version: '^25.0.4'
           check-latest: true
           architecture: ${{ matrix.architecture }}
+      - uses: ./.github/actions/set-up-maven
       - uses: actions/download-artifact@v7
         with:
           name: release

@@ -16,9 +16,9 @@
     <module.name>io.binnacle.test</module.name>
     <maven.compiler.release>17</maven.compiler.release>
     <fabric8.version>8.0.0</fabric8.version>
-    <client-java.version>27.0.0</client-java.version>
+    <client-java.version>27.0.1</client-java.version>
     <!-- Later than the server's own: what the Kubernetes project's client asks for. -->
-    <client-java.snakeyaml.version>2.6</client-java.snakeyaml.version>
+    <client-java.snakeyaml.version>2.7</client-java.snakeyaml.version>
   </properties>
 
   <!-- Whoever uses this gets the first two, which have no dependencies of their own. The scope provided keeps all

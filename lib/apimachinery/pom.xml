@@ -81,12 +81,12 @@
                 <artifactItem>
                   <groupId>com.google.code.gson</groupId>
                   <artifactId>gson</artifactId>
-                  <version>2.14.0</version>
+                  <version>2.15.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.swagger</groupId>
                   <artifactId>swagger-annotations</artifactId>
-                  <version>1.6.16</version>
+                  <version>1.6.17</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -16,13 +16,11 @@
     <!-- There are only tests, and so no jar. -->
     <maven.install.skip>true</maven.install.skip>
     <fabric8.version>8.0.0</fabric8.version>
-    <fabric8.vertx.version>4.5.36</fabric8.vertx.version>
-    <client-java.version>27.0.0</client-java.version>
-    <!-- The newest that is on Central: it goes with later clients. -->
-    <client-java-extended.version>25.0.0</client-java-extended.version>
+    <fabric8.vertx.version>4.5.38</fabric8.vertx.version>
+    <client-java.version>27.0.1</client-java.version>
     <client-java.prometheus.version>0.16.0</client-java.prometheus.version>
     <!-- Later than the server's own: what the Kubernetes project's client asks for. -->
-    <client-java.snakeyaml.version>2.6</client-java.snakeyaml.version>
+    <client-java.snakeyaml.version>2.7</client-java.snakeyaml.version>
     <!-- What jetcd asks for. -->
     <jetcd.vertx.version>5.1.2</jetcd.vertx.version>
     <jetcd.grpc.version>1.82.0</jetcd.grpc.version>
@@ -107,7 +105,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-extended</artifactId>
-      <version>${client-java-extended.version}</version>
+      <version>${client-java.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- What its controllers count with, which it leaves to its users to bring. -->
@@ -176,11 +174,11 @@
                 <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>${jetcd.netty.version}</version></artifactItem>
                 <artifactItem><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.25.8</version></artifactItem>
                 <artifactItem><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.64.1</version></artifactItem>
-                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.6.0-jre</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></artifactItem>
                 <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.3</version></artifactItem>
                 <artifactItem><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version></artifactItem>
                 <artifactItem><groupId>io.perfmark</groupId><artifactId>perfmark-api</artifactId><version>0.27.0</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.18</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

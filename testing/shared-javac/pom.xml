@@ -13,7 +13,7 @@
   <description>Lets maven-compiler-plugin use one javac process of the toolchain for all modules</description>
 
   <properties>
-    <!-- Maven 3.8 silently ignores a component whose class file is much newer. -->
+    <!-- Maven loads this component, and can run on an older Java than the toolchain. -->
     <maven.compiler.release>11</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
@@ -23,13 +23,13 @@
     <dependency>
       <groupId>org.codehaus.plexus</groupId>
       <artifactId>plexus-compiler-javac</artifactId>
-      <version>2.16.2</version>
+      <version>2.20.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.eclipse.sisu</groupId>
       <artifactId>org.eclipse.sisu.inject</artifactId>
-      <version>1.0.0</version>
+      <version>1.1.2</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -14,19 +14,20 @@ runs:
         distribution: temurin
         java-version: '25'
         cache: maven
+    - uses: ./.github/actions/set-up-maven
     - uses: actions/setup-go@v6
       with:
-        go-version: '1.26'
+        go-version: '1.27'
         check-latest: true
         cache-dependency-path: '**/go.sum'
     - uses: actions/setup-node@v6
       with:
-        node-version: '22'
+        node-version: '26'
         cache: npm
         cache-dependency-path: testing/compatibility/**/package-lock.json
     - uses: actions/setup-python@v6
       with:
-        python-version: '3.11'
+        python-version: '3.15'
     - uses: actions/cache@v5
       with:
         path: |

@@ -1,3 +1,3 @@
 module binnacle.io/binnacletest
 
-go 1.23
+go 1.27.0

@@ -1,3 +1,3 @@
 module api-facts
 
-go 1.26.4
+go 1.27.0

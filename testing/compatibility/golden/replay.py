@@ -123,7 +123,7 @@ def send(server: Connection, method: str, path: str, headers: dict[str, str], bo
     """Sends a request and retries once, because the server may have closed the connection after the previous one."""
     try:
         return server.request(method, path, headers, body)
-    except (http.client.HTTPException, OSError):
+    except http.client.HTTPException, OSError:
         return server.request(method, path, headers, body)
 
 

@@ -54,7 +54,7 @@ class Connection:
             self._connection.request(method, path, body, headers)
             response = self._connection.getresponse()
             return Response(response.status, response.headers, response.read())
-        except (http.client.HTTPException, OSError):
+        except http.client.HTTPException, OSError:
             # After close(), http.client reconnects on the next request.
             self._connection.close()
             raise

@@ -10,7 +10,7 @@ import warnings
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
@@ -65,7 +65,7 @@ class Fault:
     def remove(self) -> None:
         self._host.request("DELETE", self._path)
 
-    def __enter__(self) -> "Fault":
+    def __enter__(self) -> Fault:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -135,7 +135,7 @@ class ControlPlane:
         self.kubeconfig = description["kubeconfig"]
         self.kubeconfig_path = self._write("kubeconfig", self.kubeconfig)
 
-    def fork(self, *, history: bool = False) -> "ControlPlane":
+    def fork(self, *, history: bool = False) -> ControlPlane:
         """Returns an independent copy, which is closed with this control plane at the latest.
 
         With `history`, its objects keep their earlier changes.
@@ -176,7 +176,7 @@ class ControlPlane:
 
     def now(self) -> datetime:
         """Returns the time of the control plane's clock, in UTC."""
-        return _parse_time(self._request("GET", "clock")["now"])
+        return datetime.fromisoformat(self._request("GET", "clock")["now"])
 
     def advance(self, duration: timedelta) -> None:
         """Advances the control plane's clock: CronJobs start, and Leases and tokens expire."""
@@ -195,7 +195,7 @@ class ControlPlane:
         return [
             Change(
                 resource_version=item["resourceVersion"],
-                time=_parse_time(item["time"]),
+                time=datetime.fromisoformat(item["time"]),
                 verb=item["verb"],
                 user=item["user"],
                 field_manager=item["fieldManager"],
@@ -281,7 +281,7 @@ class ControlPlane:
                     )
                 warnings.warn(message, UnmatchedFaultWarning, stacklevel=1)
 
-    def __enter__(self) -> "ControlPlane":
+    def __enter__(self) -> ControlPlane:
         return self
 
     def __exit__(self, error_type: object, *_: object) -> None:
@@ -292,7 +292,7 @@ class ControlPlane:
     def __repr__(self) -> str:
         return f"<ControlPlane {self.server}>"
 
-    def _open_forks(self) -> list["ControlPlane"]:
+    def _open_forks(self) -> list[ControlPlane]:
         return [fork for fork in self._forks if not fork._closed]
 
     def _request(self, method: str, path: str, body: object = None, extra_seconds: float = 0) -> Any:
@@ -312,10 +312,3 @@ def manifests_at(paths: Iterable[str | os.PathLike[str]]) -> list[dict[str, str]
 
 def _present(**fields: object) -> dict[str, object]:
     return {name: value for name, value in fields.items() if value is not None}
-
-
-def _parse_time(text: str) -> datetime:
-    # Python 3.10 parses neither `Z` nor nanoseconds.
-    fraction = re.search(r"\.\d+", text)
-    whole = datetime.fromisoformat(re.sub(r"\.\d+", "", text).replace("Z", "+00:00"))
-    return (whole + timedelta(seconds=float(fraction[0]) if fraction else 0)).astimezone(timezone.utc)

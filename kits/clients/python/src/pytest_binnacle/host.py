@@ -63,7 +63,7 @@ class Host:
             if response.status < 300:
                 return decoded
             message = decoded["message"]  # type: ignore[index]
-        except (ValueError, LookupError, TypeError):
+        except ValueError, LookupError, TypeError:
             message = f"unexpected response from {self.url}: {response.status} {content[:200]!r}"
         raise BinnacleError(message)
 

@@ -29,7 +29,7 @@ class _Settings:
     manifests: tuple[Path, ...]
 
     @staticmethod
-    def of(test: pytest.Item) -> "_Settings":
+    def of(test: pytest.Item) -> _Settings:
         """Returns the flags of the closest marker that has any, and the manifests of the options and all markers."""
         flags = test.config.getini("binnacle_flags")
         manifests = list(test.config.getini("binnacle_manifests"))

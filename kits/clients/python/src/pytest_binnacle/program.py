@@ -36,7 +36,7 @@ class Program:
             except OSError as error:
                 raise BinnacleError(f"cannot start Binnacle: {error}. Set BINNACLE to its path.") from None
 
-    def await_ready(self, timeout: timedelta = _TIMEOUT) -> "Program":
+    def await_ready(self, timeout: timedelta = _TIMEOUT) -> Program:
         """Waits until the pod is ready with this program, so that webhook calls reach it."""
         deadline = time.monotonic() + timeout.total_seconds()
         while not self._ready.exists() and self._process.poll() is None and time.monotonic() < deadline:
@@ -72,7 +72,7 @@ class Program:
             self._process.kill()
             self._process.wait()
 
-    def __enter__(self) -> "Program":
+    def __enter__(self) -> Program:
         return self
 
     def __exit__(self, *_: object) -> None:

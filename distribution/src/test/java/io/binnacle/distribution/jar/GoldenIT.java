@@ -148,7 +148,7 @@ class GoldenIT {
           .start();
     } catch (IOException e) {
       throw new AssertionError(
-          "cannot run python3. Install Python 3.10 or later, then run testing/build-tools/install-tools.",
+          "cannot run python3. Install Python 3.15 or later, then run testing/build-tools/install-tools.",
           e);
     }
   }

@@ -31,7 +31,7 @@ public final class CaseProgram {
   /// `@kubernetes/client-node`.
   public static final CaseProgram JAVASCRIPT = javaScript("v2");
 
-  /// The version before, for Node 18 and 20.
+  /// The major version before, which has another HTTP client.
   static final CaseProgram JAVASCRIPT_1 = javaScript("v1");
 
   /// A browser with the dashboard.
@@ -141,8 +141,7 @@ public final class CaseProgram {
         (sources, target) -> javaScript(List.of(sources, sources.resolve(version)), target));
   }
 
-  /// Packages are looked for beside the sources, so these are copied to where packages may lie. The
-  /// packages may bring a Node of their own, where the machine's is too old for them.
+  /// Packages are looked for beside the sources, so these are copied to where packages may lie.
   private static List<String> javaScript(List<Path> folders, Path target) throws Exception {
     for (Path folder : folders) {
       try (Stream<Path> files = Files.list(folder)) {
@@ -153,9 +152,7 @@ public final class CaseProgram {
       }
     }
     run(target, "npm", "ci", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund");
-    Path own = target.resolve("node_modules/.bin/node");
-    String node = Files.isExecutable(own) ? own.toString() : "node";
-    return List.of(node, target.resolve("main.js").toString());
+    return List.of("node", target.resolve("main.js").toString());
   }
 
   private static List<String> rust(Path sources, Path target) throws Exception {

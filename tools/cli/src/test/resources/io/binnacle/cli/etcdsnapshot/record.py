@@ -33,7 +33,7 @@ def patiently(call: Callable[[], str]) -> str:
     for _ in range(300):
         try:
             return call()
-        except (OSError, subprocess.CalledProcessError):
+        except OSError, subprocess.CalledProcessError:
             time.sleep(0.2)
     return call()
 
