@@ -49,6 +49,9 @@
             <manifest>
               <mainClass>io.binnacle.benchmarks.Main</mainClass>
             </manifest>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -7,6 +7,7 @@ import io.binnacle.benchmarks.load.ControlPlanesBenchmark;
 import io.binnacle.benchmarks.load.LoadBenchmark;
 import io.binnacle.benchmarks.load.MemoryBenchmark;
 import io.binnacle.benchmarks.load.ScaleBenchmark;
+import io.binnacle.benchmarks.sweep.SweepBenchmark;
 import java.util.stream.Stream;
 
 /// Runs the benchmark that the first argument names.
@@ -16,6 +17,7 @@ public final class Main {
       usage: java -jar benchmarks.jar BENCHMARK [OPTION VALUE]...
 
         compare         Binnacle compared with upstream Kubernetes: startup, requests and controllers
+        sweep           CPU time of many everyday tasks, compared with upstream, worst first
         scale           one server with 5,000 nodes and 150,000 pods
         load            CPU time for each type of request
         memory          heap per stored byte
@@ -34,6 +36,7 @@ public final class Main {
     String[] options = Stream.of(arguments).skip(1).toArray(String[]::new);
     switch (arguments.length == 0 ? "" : arguments[0]) {
       case "compare" -> CompareBenchmark.main(options);
+      case "sweep" -> SweepBenchmark.main(options);
       case "scale" -> ScaleBenchmark.main(options);
       case "load" -> LoadBenchmark.main(options);
       case "memory" -> MemoryBenchmark.main(options);

@@ -47,7 +47,7 @@ public final class AdminTlsContext {
   }
 
   /// Returns a context that trusts the certificates in a PEM file.
-  static SSLContext trusting(byte[] pem, KeyManager... clientKeys)
+  public static SSLContext trusting(byte[] pem, KeyManager... clientKeys)
       throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);

@@ -5,9 +5,12 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 
 /// The running processes of Binnacle or of upstream Kubernetes.
-interface ControlPlane extends AutoCloseable {
+public interface ControlPlane extends AutoCloseable {
   /// Returns an administrator's client with a connection of its own.
   ApiClient connect(ExecutorService threads);
+
+  /// The URL of the API server.
+  String address();
 
   /// The duration from the start of the first process until the API was ready.
   Duration startTime();

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /// A time limit, and the time since it was set.
-record Deadline(long startNanos, Duration limit) {
+public record Deadline(long startNanos, Duration limit) {
   private static final Duration POLL = Duration.ofMillis(200);
 
-  static Deadline after(Duration limit) {
+  public static Deadline after(Duration limit) {
     return new Deadline(System.nanoTime(), limit);
   }
 
-  double elapsedSeconds() {
+  public double elapsedSeconds() {
     return (System.nanoTime() - startNanos) / 1e9;
   }
 
@@ -20,7 +20,7 @@ record Deadline(long startNanos, Duration limit) {
     return limit.minusNanos(System.nanoTime() - startNanos);
   }
 
-  boolean hasPassed() {
+  public boolean hasPassed() {
     return !remaining().isPositive();
   }
 
@@ -36,7 +36,7 @@ record Deadline(long startNanos, Duration limit) {
     return await(POLL, condition);
   }
 
-  boolean await(Duration interval, BooleanSupplier condition) throws InterruptedException {
+  public boolean await(Duration interval, BooleanSupplier condition) throws InterruptedException {
     while (true) {
       try {
         if (condition.getAsBoolean()) {

@@ -3,11 +3,11 @@ package io.binnacle.benchmarks.load;
 import java.util.Locale;
 
 /// Formats the numbers of results, the same way in every locale.
-final class Numbers {
+public final class Numbers {
   private Numbers() {}
 
   /// Returns a value with about three significant digits.
-  static String number(double value) {
+  public static String number(double value) {
     double size = Math.abs(value);
     return format(size < 0.1 ? "%.3f" : size < 10 ? "%.2f" : size < 100 ? "%.1f" : "%,.0f", value);
   }

@@ -5,7 +5,7 @@ import java.util.function.ToIntFunction;
 /// Manifests of pods that look like a Deployment's, with labels, probes, resources, volumes and
 /// many environment variables. No scheduler or controller acts on them, so that only the load
 /// itself changes them.
-final class PodManifests {
+public final class PodManifests {
   /// The size of a stored pod in the measurements of kube-apiserver: 37 MB for 5,000 pods.
   private static final int STORED_BYTES = 7_400;
 
@@ -16,7 +16,8 @@ final class PodManifests {
 
   private final int variables;
 
-  private PodManifests(int variables) {
+  /// @param variables the number of additional environment variables
+  public PodManifests(int variables) {
     this.variables = variables;
   }
 
@@ -32,7 +33,7 @@ final class PodManifests {
     return new PodManifests(Math.max(0, few + (STORED_BYTES - small) / bytesPerVariable));
   }
 
-  static String name(int number) {
+  public static String name(int number) {
     return "web-6d5f8c7b9-%05d".formatted(number);
   }
 
@@ -42,7 +43,7 @@ final class PodManifests {
   }
 
   /// Returns the manifest of the pod with this number.
-  String manifest(int number) {
+  public String manifest(int number) {
     String name = name(number);
     StringBuilder environment = new StringBuilder();
     for (int i = 0; i < variables; i++) {

@@ -1,11 +1,14 @@
 package io.binnacle.benchmarks.load;
 
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,13 +18,33 @@ final class ProcessUsage {
   /// The last line of a class histogram, with the numbers of objects and bytes.
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
 
+  @SuppressWarnings("restricted")
+  private static final MethodHandle CLOCK_GETTIME =
+      Linker.nativeLinker()
+          .downcallHandle(
+              Linker.nativeLinker().defaultLookup().findOrThrow("clock_gettime"),
+              FunctionDescriptor.of(
+                  ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS),
+              Linker.Option.critical(/* allowHeapAccess= */ true));
+
   private ProcessUsage() {}
 
   /// Returns the user and system CPU time of a process since its start, in milliseconds.
   static double cpuMillis(Process process) {
-    Optional<Duration> used = process.info().totalCpuDuration();
-    return (double)
-        used.orElseThrow(() -> new IllegalStateException("the server has ended")).toMillis();
+    // Linux derives the ID of a process's CPU clock from its PID. /proc counts only in steps of 10
+    // ms.
+    int clock = (~(int) process.pid() << 3) | 2;
+    long[] time = new long[2];
+    int result;
+    try {
+      result = (int) CLOCK_GETTIME.invokeExact(clock, MemorySegment.ofArray(time));
+    } catch (Throwable e) {
+      throw new IllegalStateException("cannot call clock_gettime", e);
+    }
+    if (result != 0) {
+      throw new IllegalStateException("the server has ended");
+    }
+    return time[0] * 1e3 + time[1] / 1e6;
   }
 
   /// Returns the memory that a process has in use, in MiB, as Linux reports it.

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Runs the server as a child process with a data directory of its own, and measures its processor
 /// time, memory and disk space.
-final class ServerProcess implements ControlPlane {
+public final class ServerProcess implements ControlPlane {
   /// The arguments for a server that does only what kube-apiserver and etcd do.
   static final List<String> API_SERVER_ONLY =
       List.of("--controllers=-*", "--scheduler=false", "--nodes=0");
@@ -69,8 +69,31 @@ final class ServerProcess implements ControlPlane {
     return start(installed(archive), store, serverArguments, WITHOUT_USER_CACHE);
   }
 
-  static List<String> installed(Path archive) {
+  public static List<String> installed(Path archive) {
     return List.of(archive.resolve("bin/binnacle").toString());
+  }
+
+  /// Starts `server` with a new cluster.
+  ///
+  /// @param program the command `binnacle`
+  public static ControlPlane startServer(List<String> program, List<String> flags)
+      throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "server",
+                "--init",
+                "--name=a",
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--secure-port=" + UpstreamCluster.freePort()));
+    arguments.addAll(flags);
+    return start(program, arguments, WITHOUT_USER_CACHE);
+  }
+
+  @Override
+  public String address() {
+    return running.address();
   }
 
   /// Starts a cluster of `server` processes, with the commands that all releases have.
@@ -121,7 +144,7 @@ final class ServerProcess implements ControlPlane {
     }
   }
 
-  static List<String> java(Path jar, List<String> jvmFlags) {
+  public static List<String> java(Path jar, List<String> jvmFlags) {
     List<String> command = new ArrayList<>(List.of(tool("java")));
     command.addAll(jvmFlags);
     command.addAll(List.of("-jar", jar.toString()));
@@ -297,7 +320,7 @@ final class ServerProcess implements ControlPlane {
     return false;
   }
 
-  static void delete(Path directory) throws IOException {
+  public static void delete(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : (Iterable<Path>) files.sorted(Comparator.reverseOrder())::iterator) {
         Files.delete(file);

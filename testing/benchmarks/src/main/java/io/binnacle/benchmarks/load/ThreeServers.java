@@ -41,6 +41,11 @@ final class ThreeServers implements ControlPlane {
   }
 
   @Override
+  public String address() {
+    return members.getFirst().server().address();
+  }
+
+  @Override
   public Duration startTime() {
     return servers().map(ControlPlane::startTime).reduce(Duration.ZERO, Duration::plus);
   }

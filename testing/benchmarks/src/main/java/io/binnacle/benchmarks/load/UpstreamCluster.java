@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
@@ -27,8 +28,8 @@ import javax.net.ssl.SSLContext;
 /// Runs upstream Kubernetes on the loopback interface: etcd, which syncs to disk, kube-apiserver
 /// and, if requested, kube-controller-manager and kube-scheduler. Used by one thread, except for
 /// the measurements.
-final class UpstreamCluster implements ControlPlane {
-  static final List<String> PROGRAMS =
+public final class UpstreamCluster implements ControlPlane {
+  public static final List<String> PROGRAMS =
       List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -36,6 +37,7 @@ final class UpstreamCluster implements ControlPlane {
   private static final int LOG_LINES = 10;
 
   private final Path programs;
+  private final Setup setup;
   private final Path directory;
   private final int port;
   private final int etcdPort;
@@ -43,7 +45,8 @@ final class UpstreamCluster implements ControlPlane {
   private final Map<String, Process> processes = new LinkedHashMap<>();
   private Duration startTime = Duration.ZERO;
 
-  private UpstreamCluster(Path programs) throws IOException {
+  private UpstreamCluster(Path programs, Setup setup) throws IOException {
+    this.setup = setup;
     this.programs = programs;
     this.port = freePort();
     this.etcdPort = freePort();
@@ -54,7 +57,7 @@ final class UpstreamCluster implements ControlPlane {
   ///
   /// @param programs the directory of the programs
   static UpstreamCluster apiServer(Path programs, ExecutorService threads) throws Exception {
-    return start(programs, threads, Optional.empty());
+    return start(programs, threads, Optional.empty(), Setup.NONE);
   }
 
   /// Also starts kube-controller-manager and kube-scheduler, with their QPS limits lifted.
@@ -62,12 +65,21 @@ final class UpstreamCluster implements ControlPlane {
   /// @param controllers the value of `--controllers`
   static UpstreamCluster withControllers(Path programs, ExecutorService threads, String controllers)
       throws Exception {
-    return start(programs, threads, Optional.of(controllers));
+    return start(programs, threads, Optional.of(controllers), Setup.NONE);
   }
 
-  private static UpstreamCluster start(
-      Path programs, ExecutorService threads, Optional<String> controllers) throws Exception {
-    UpstreamCluster cluster = new UpstreamCluster(programs);
+  /// What a benchmark adds to the usual configuration.
+  ///
+  /// @param files are copied to the programs' directory, where `apiserver.crt`, `apiserver.key` and
+  ///   `tokens.csv` take effect
+  public record Setup(List<Path> files, List<String> apiServerFlags, List<String> controllerFlags) {
+    static final Setup NONE = new Setup(List.of(), List.of(), List.of());
+  }
+
+  public static UpstreamCluster start(
+      Path programs, ExecutorService threads, Optional<String> controllers, Setup setup)
+      throws Exception {
+    UpstreamCluster cluster = new UpstreamCluster(programs, setup);
     try {
       cluster.writeCredentials();
       long began = System.nanoTime();
@@ -101,7 +113,7 @@ final class UpstreamCluster implements ControlPlane {
     List<UpstreamCluster> members = new ArrayList<>();
     try {
       for (Map.Entry<String, String> peer : peers.entrySet()) {
-        UpstreamCluster member = new UpstreamCluster(programs);
+        UpstreamCluster member = new UpstreamCluster(programs, Setup.NONE);
         cluster.add(member, member::isEtcdLeader);
         members.add(member);
         member.writeCredentials();
@@ -137,6 +149,9 @@ final class UpstreamCluster implements ControlPlane {
   }
 
   private void writeCredentials() throws IOException, GeneralSecurityException {
+    for (Path file : setup.files()) {
+      Files.copy(file, directory.resolve(file.getFileName()));
+    }
     KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
     keys.initialize(2048);
     String key =
@@ -144,7 +159,11 @@ final class UpstreamCluster implements ControlPlane {
     Files.writeString(
         directory.resolve("sa.key"),
         "-----BEGIN PRIVATE KEY-----\n" + key + "\n-----END PRIVATE KEY-----\n");
-    Files.writeString(directory.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
+    Files.writeString(
+        directory.resolve("tokens.csv"),
+        token + ",admin,admin,system:masters\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
     Files.writeString(
         directory.resolve("kubeconfig"),
         """
@@ -171,23 +190,25 @@ final class UpstreamCluster implements ControlPlane {
 
   private void startApiServer(boolean hasControllers, ExecutorService threads)
       throws IOException, InterruptedException {
-    launch(
-        "kube-apiserver",
-        List.of(
-            "--etcd-servers=" + etcdAddress(),
-            "--bind-address=127.0.0.1",
-            "--advertise-address=127.0.0.1",
-            "--endpoint-reconciler-type=none",
-            "--secure-port=" + port,
-            "--cert-dir=.",
-            "--token-auth-file=tokens.csv",
-            "--authorization-mode=RBAC",
-            // Without controllers, no namespace has the default ServiceAccount that pods need.
-            "--disable-admission-plugins=" + (hasControllers ? "" : "ServiceAccount"),
-            "--service-cluster-ip-range=10.96.0.0/16",
-            "--service-account-issuer=https://127.0.0.1",
-            "--service-account-key-file=sa.key",
-            "--service-account-signing-key-file=sa.key"));
+    List<String> flags =
+        new ArrayList<>(
+            List.of(
+                "--etcd-servers=" + etcdAddress(),
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--endpoint-reconciler-type=none",
+                "--secure-port=" + port,
+                "--cert-dir=.",
+                "--token-auth-file=tokens.csv",
+                "--authorization-mode=RBAC",
+                // Without controllers, no namespace has the default ServiceAccount that pods need.
+                "--disable-admission-plugins=" + (hasControllers ? "" : "ServiceAccount"),
+                "--service-cluster-ip-range=10.96.0.0/16",
+                "--service-account-issuer=https://127.0.0.1",
+                "--service-account-key-file=sa.key",
+                "--service-account-signing-key-file=sa.key"));
+    flags.addAll(setup.apiServerFlags());
+    launch("kube-apiserver", flags);
     // It writes its certificate after it starts listening, and the key after the certificate.
     await(
         "kube-apiserver",
@@ -209,6 +230,7 @@ final class UpstreamCluster implements ControlPlane {
                 "--secure-port=0"));
     launch("kube-scheduler", flags);
     flags.add("--controllers=" + controllers);
+    flags.addAll(setup.controllerFlags());
     launch("kube-controller-manager", flags);
   }
 
@@ -236,7 +258,7 @@ final class UpstreamCluster implements ControlPlane {
     return !processes.values().stream().allMatch(Process::isAlive);
   }
 
-  static int freePort() throws IOException {
+  public static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
@@ -250,7 +272,8 @@ final class UpstreamCluster implements ControlPlane {
     }
   }
 
-  private String address() {
+  @Override
+  public String address() {
     return "https://127.0.0.1:" + port;
   }
 

@@ -8,17 +8,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /// Runs the clients of a load at the same time.
-final class Workers {
+public final class Workers {
   private Workers() {}
 
-  interface Task {
+  public interface Task {
     void run(int number) throws InterruptedException;
   }
 
   /// Runs the task with each number below `count` on a thread of its own, and waits for all.
   ///
   /// @throws IllegalStateException if one has failed
-  static void run(Thread.Builder kind, int count, Task task) throws InterruptedException {
+  public static void run(Thread.Builder kind, int count, Task task) throws InterruptedException {
     try (ExecutorService threads = Executors.newThreadPerTaskExecutor(kind.factory())) {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < count; i++) {
