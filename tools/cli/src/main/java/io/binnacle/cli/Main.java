@@ -18,6 +18,7 @@ import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.process.logging.LogLevelHandler;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.runtime.HostProcess;
+import io.binnacle.tls.CurveProvider;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ public final class Main {
   }
 
   private static void train(AotTraining training, Path data) {
+    CurveProvider.install();
     try {
       switch (training) {
         case DURABLE -> ClusterAotTraining.run(data.resolveSibling("cluster"), training.rounds());
@@ -53,6 +55,7 @@ public final class Main {
   private static void run(String[] arguments) {
     JvmReplacement.replaceIfUseful(arguments);
     System.setProperty(ControlPlaneProcess.DEDICATED_JVM, "true");
+    CurveProvider.install();
     HeapMonitor heap = HeapMonitor.start();
     UncaughtErrorHandler errorHandler = new UncaughtErrorHandler(heap);
     Thread.setDefaultUncaughtExceptionHandler(errorHandler);
