@@ -3,6 +3,8 @@ package io.binnacle.httpserver;
 import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.spi.model.Status;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
@@ -66,19 +68,14 @@ final class GzipWatchBody implements WatchBody {
 
   /// Writes blocks that refer to no earlier ones, and that end at a byte with an empty block.
   private static void compress(List<byte[]> frames, ByteArrayOutputStream out) {
-    byte[] buffer = new byte[MIN_COMPRESSED_BYTES];
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, /* nowrap= */ true)) {
+      AdaptiveDeflater compressor = new AdaptiveDeflater(deflater, out);
       for (byte[] frame : frames) {
-        deflater.setInput(frame);
-        while (!deflater.needsInput()) {
-          out.write(buffer, 0, deflater.deflate(buffer));
-        }
+        compressor.write(frame, 0, frame.length);
       }
-      int written;
-      do {
-        written = deflater.deflate(buffer, 0, buffer.length, Deflater.SYNC_FLUSH);
-        out.write(buffer, 0, written);
-      } while (written == buffer.length);
+      compressor.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
@@ -300,11 +299,18 @@ final class ResponseWriter {
     getServletContextRequest(request).getServletChannel().abort(cause);
   }
 
-  /// Compresses fast rather than well, as kube-apiserver does.
   private static final class FastGzip extends GZIPOutputStream {
+    private final AdaptiveDeflater deflater;
+
     FastGzip(OutputStream out) throws IOException {
-      super(out, 32 << 10);
-      def.setLevel(Deflater.BEST_SPEED);
+      super(out, 4 << 10);
+      deflater = new AdaptiveDeflater(def, out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      deflater.write(bytes, offset, length);
+      crc.update(bytes, offset, length);
     }
 
     void releaseCompressor() {
