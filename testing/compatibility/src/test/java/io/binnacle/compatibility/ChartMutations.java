@@ -154,6 +154,9 @@ final class ChartMutations {
         pick(
             table.get(group).properties().stream()
                 .filter(each -> kind.matches(each.getValue().path("for").asText(".*")))
+                // The cluster must accept its own settings, which a repeated list item would
+                // prevent.
+                .filter(each -> !group.equals("cluster") || !steps.contains(each.getKey()))
                 .toList(),
             random);
     steps.add(mutation.getKey());
