@@ -82,7 +82,7 @@ record UpstreamNamespace(HttpClient http, String server, String name, Duration p
     // A workload comes last, after the settings for its Pods.
     for (ObjectNode object :
         release.values().stream().sorted(Comparator.comparing(workload::equals)).toList()) {
-      if (isUpgrade && isRecreated(object)) {
+      if (isUpgrade && needsRecreation(object)) {
         send("DELETE", path(object) + "?propagationPolicy=Background", MERGE, "");
         Polling.eventually(() -> send("GET", path(object), MERGE, "").statusCode() == 404);
       }
@@ -110,11 +110,12 @@ record UpstreamNamespace(HttpClient http, String server, String name, Duration p
     return failure;
   }
 
-  private static boolean isRecreated(ObjectNode object) {
+  /// Flux tries an update first.
+  private boolean needsRecreation(ObjectNode object) throws Exception {
     JsonNode annotations = object.at("/metadata/annotations");
     return annotations.has("helm.sh/hook")
         || annotations.has("argocd.argoproj.io/hook")
-        || annotations.has("kustomize.toolkit.fluxcd.io/force");
+        || (annotations.has("kustomize.toolkit.fluxcd.io/force") && apply(own(object)).isPresent());
   }
 
   /// Returns the server's error; empty if it has accepted the object.

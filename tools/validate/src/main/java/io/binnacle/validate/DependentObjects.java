@@ -106,7 +106,14 @@ final class DependentObjects {
       case "Pod" -> checkClaimsOf(self, Pod.of(stored), 1, lifetime);
       default -> {}
     }
-    return new Footprint(source, stored, List.copyOf(parts), minAvailable);
+    return new Footprint(source, stored, List.copyOf(parts), isRecreated() ? 0 : minAvailable);
+  }
+
+  /// Whether the old object was deleted, and its Pods and revisions with it.
+  private boolean isRecreated() {
+    return previous
+        .filter(old -> !old.stored().at("metadata", "uid").equals(stored.at("metadata", "uid")))
+        .isPresent();
   }
 
   private void checkDeployment(Subject self, Deployment deployment) throws ApiFailure {
@@ -200,7 +207,7 @@ final class DependentObjects {
   }
 
   private long newRevisions() {
-    return previous.filter(old -> old.hasTemplateOf(stored)).isPresent() ? 0 : 1;
+    return isRecreated() || previous.filter(old -> old.hasTemplateOf(stored)).isPresent() ? 0 : 1;
   }
 
   private void checkCronJob(Subject self, CronJob cronJob) throws ApiFailure {
@@ -220,7 +227,7 @@ final class DependentObjects {
   }
 
   private boolean hasRunBefore() {
-    return !DeployTools.isNeverUpdated(source)
+    return !isRecreated()
         && previous
             .filter(old -> old.parts().stream().anyMatch(part -> part.subject().isDependent()))
             .isPresent();

@@ -25,8 +25,13 @@ final class DeployTools {
   static boolean isNeverUpdated(ManifestObject object) {
     return isHook(object)
         || hasSyncOption(object, "Force=true")
-        || setting(object, "kustomize.toolkit.fluxcd.io/force").equalsIgnoreCase("enabled")
+        || isForcedByFlux(object)
         || setting(object, "kustomize.toolkit.fluxcd.io/ssa").equalsIgnoreCase("IfNotPresent");
+  }
+
+  /// Flux recreates such an object only if its update fails.
+  static boolean isForcedByFlux(ManifestObject object) {
+    return setting(object, "kustomize.toolkit.fluxcd.io/force").equalsIgnoreCase("enabled");
   }
 
   static boolean isTooLargeForClientSideApply(ManifestObject object) {

@@ -70,25 +70,54 @@ final class ValidationWriter {
     if (isNeverStored(object)) {
       return client.dryRunCreate(resource, object.value());
     }
-    ObjectValue value = withoutBackends(object, resource);
-    boolean exists = makeRoom(object, resource);
-    ObjectId id = Footprint.idOf(object);
-    ObjectValue export = exported.get(id);
+    ManifestObject adapted = object.with(withoutBackends(object, resource));
+    Optional<ObjectValue> updated =
+        DeployTools.isForcedByFlux(object) && !DeployTools.isHook(object)
+            ? tryToUpdate(adapted, resource)
+            : Optional.empty();
     ObjectValue stored;
-    if (!exists) {
-      stored = client.create(resource, value);
-    } else if (export == null || DeployTools.isNeverUpdated(object)) {
-      stored = client.apply(resource, value);
+    if (updated.isPresent()) {
+      stored = updated.get();
+    } else if (!makeRoom(object, resource)) {
+      stored = client.create(resource, adapted.value());
+    } else if (DeployTools.isNeverUpdated(object)) {
+      stored = client.apply(resource, adapted.value());
     } else {
-      stored =
-          new ExportedUpgrade(client, resource, report)
-              .apply(object.with(value), export, Optional.ofNullable(oldManifests.get(id)));
+      stored = update(adapted, resource, report);
     }
     Optional<ObjectValue> copy = AdmissionPolicies.warningCopy(object);
     if (copy.isPresent() && !object.name().isEmpty()) {
       client.apply(resource, copy.get());
     }
     return stored;
+  }
+
+  private ObjectValue update(
+      ManifestObject object, GroupVersionResource resource, ProblemCollector doubts)
+      throws ApiFailure {
+    ObjectId id = Footprint.idOf(object);
+    ObjectValue export = exported.get(id);
+    return export == null
+        ? client.apply(resource, object.value())
+        : new ExportedUpgrade(client, resource, doubts)
+            .apply(object, export, Optional.ofNullable(oldManifests.get(id)));
+  }
+
+  /// Returns nothing if the object is new, or if its update may fail.
+  private Optional<ObjectValue> tryToUpdate(ManifestObject object, GroupVersionResource resource) {
+    ProblemCollector doubts = new ProblemCollector();
+    try {
+      return object.name().isEmpty()
+              || client
+                  .requests()
+                  .fetch(resource, Footprint.idOf(object).key(), "")
+                  .filter(old -> !PlaceholderObjects.isPlaceholder(old))
+                  .isEmpty()
+          ? Optional.empty()
+          : Optional.of(update(object, resource, doubts)).filter(_ -> doubts.problems().isEmpty());
+    } catch (ApiFailure rejected) {
+      return Optional.empty();
+    }
   }
 
   private boolean isNeverStored(ManifestObject object) {

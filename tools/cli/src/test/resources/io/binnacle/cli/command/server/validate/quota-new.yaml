@@ -49,3 +49,23 @@ spec:
   template: # unchecked: this counts existing objects twice unless --from has them
     metadata: {labels: {a: b}}
     spec: {containers: [{name: c, image: a}]}
+---
+# Helm deletes a hook first, so there is no rollout.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: hook, annotations: {helm.sh/hook: pre-upgrade}}
+spec:
+  selector: {matchLabels: {a: b}}
+  template:
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: b}]}
+---
+# Flux recreates only what it cannot update.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: forced, annotations: {kustomize.toolkit.fluxcd.io/force: enabled}}
+spec:
+  selector: {matchLabels: {a: b}}
+  template: # error: exceeded quota during the rollout
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: b}]}

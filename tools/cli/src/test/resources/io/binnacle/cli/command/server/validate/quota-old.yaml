@@ -51,3 +51,37 @@ kind: ResourceQuota
 metadata: {name: q, namespace: partial, uid: qpartial, creationTimestamp: "2025-01-01T00:00:00Z"}
 spec: {hard: {pods: 3}}
 status: {hard: {pods: 3}, used: {pods: 2}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: hook}}
+---
+apiVersion: v1
+kind: ResourceQuota
+metadata: {name: q, namespace: hook, uid: qhook, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec: {hard: {pods: 1, count/replicasets.apps: 1}}
+status: {used: {pods: 1, count/replicasets.apps: 1}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: hook, uid: hook, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec:
+  selector: {matchLabels: {a: b}}
+  template:
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: a}]}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: forced}}
+---
+apiVersion: v1
+kind: ResourceQuota
+metadata: {name: q, namespace: forced, uid: qforced, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec: {hard: {pods: 1, count/replicasets.apps: 2}}
+status: {used: {pods: 1, count/replicasets.apps: 1}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: forced, uid: forced, creationTimestamp: "2025-01-01T00:00:00Z"}
+spec:
+  selector: {matchLabels: {a: b}}
+  template:
+    metadata: {labels: {a: b}}
+    spec: {containers: [{name: c, image: a}]}
