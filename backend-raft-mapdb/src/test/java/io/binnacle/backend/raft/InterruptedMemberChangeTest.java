@@ -150,7 +150,9 @@ class InterruptedMemberChangeTest {
     cluster.stop("x");
     cluster.stop("b");
     barrier.lift();
-    cluster.leader();
+    ClusterTest.put(cluster.member(cluster.leader()), "/in-the-next-term", "1");
+    // No voter is added while another is down.
+    cluster.start("b");
     cluster.start("x");
 
     repeat(() -> membership().members().size() == 4);
@@ -220,11 +222,13 @@ class InterruptedMemberChangeTest {
     barrier.awaitRejections(1);
     cluster.stop(former);
     barrier.lift();
-    cluster.join("x", false);
+    // No voter could join while the former leader is down.
+    cluster.join("x", true);
 
     Membership view = cluster.start(former).membership().orElseThrow();
     assertReplicatesTo(former);
     assertThat(view.joining()).isEmpty();
+    assertThat(view.members()).hasSize(4);
   }
 
   @Test

@@ -308,11 +308,6 @@ final class MemberProcess implements PeerTransport {
     }
 
     @Override
-    public Map<String, String> founders() {
-      return Map.of();
-    }
-
-    @Override
     public boolean replacesLostMember() {
       return false;
     }
