@@ -160,8 +160,8 @@ public final class BackupInput extends InputStream {
     if (!isKnownKind || size < 0 || size > BackupOutput.CHUNK_BYTES + FrameSeal.OVERHEAD) {
       throw BackupException.damaged(name + " is damaged");
     }
-    byte[] sealed = in.readNBytes(size);
-    if (sealed.length < size) {
+    byte[] sealed = new byte[size];
+    if (in.readNBytes(sealed, 0, size) < size) {
       throw cutOff(name);
     }
     return sealed;

@@ -63,6 +63,7 @@ public final class TrainingRun {
       }
       try (ApiClient client = ApiClient.of(kubeconfig)) {
         AotTrainingRequests.send(client, rounds);
+        new AotTrainingWorkloads(client).send(rounds);
       }
     } catch (SpiException | IOException | InterruptedException | RuntimeException e) {
       System.err.println("the training requests failed: " + e);
