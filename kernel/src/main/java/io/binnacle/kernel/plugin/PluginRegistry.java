@@ -120,7 +120,8 @@ public final class PluginRegistry implements AutoCloseable {
       if (!names.contains(name)) {
         throw new ConfigurationException(
             sections.pathOf(name),
-            "no installed plugin with this name has settings" + Suggestion.of(name, names));
+            "no installed plugin with this name has settings"
+                + (names.isEmpty() ? "; remove this section" : Suggestion.of(name, names)));
       }
     }
     for (LoadedPlugin plugin : configurable) {

@@ -22,6 +22,11 @@ record Rollout(String plugin, PluginBuild own, List<ServerVersions.Server> serve
                   + plugin
                   + "`"));
     }
+    if (record.version().isEmpty() && !record.objects().isEmpty()) {
+      // A reinstallation. A server with the higher version would undo the downgrade that it asks
+      // for.
+      return holdOfChange(/* isSameVersion= */ false);
+    }
     if (record.version().isEmpty()) {
       // Of several versions the highest goes first, because a lower one could not follow it.
       List<String> ahead =

@@ -58,4 +58,17 @@ class RolloutTest {
     assertThat(mayWrite && rollout.holdOfChange(recorded.equals(rollout.own().version())).isEmpty())
         .isEqualTo(mayChange);
   }
+
+  @ParameterizedTest
+  @CsvSource({"2/a 1/b, false", "1/b 2/a, false", "1/b 1/b, true"})
+  void aReinstallationWaitsUntilAllServersHaveOneVersion(String builds, boolean mayWrite) {
+    PluginRecord.Item item =
+        new PluginRecord.Item("", "v1", "configmaps", "a", "b", /* fromManifest= */ true);
+
+    assertThat(
+            rollout(builds)
+                .hold(PluginRecord.EMPTY.with("2", List.of(item)).forReinstallation())
+                .isEmpty())
+        .isEqualTo(mayWrite);
+  }
 }

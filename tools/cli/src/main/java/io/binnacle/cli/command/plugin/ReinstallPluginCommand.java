@@ -36,7 +36,7 @@ public final class ReinstallPluginCommand {
       while (!record.applied()) {
         if (deadline.passed()) {
           throw CommandErrors.failure(
-              "the objects are not applied yet; that needs the same jar on every server. Run `binnacle doctor` for the cause");
+              "the objects are not applied yet; that happens when every server has the same jar. Run `binnacle doctor` for the cause");
         }
         POLL_INTERVAL.await();
         record = stored.read();

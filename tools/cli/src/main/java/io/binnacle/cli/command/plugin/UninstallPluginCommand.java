@@ -194,10 +194,12 @@ public final class UninstallPluginCommand {
                     .orElse(object.get())
                 : object.get();
         throw CommandErrors.failure(
-            "%s is not deleted yet: %s waits for the finalizers %s. Their controller must be running, so keep the plugin's jar on every server, and run this command again"
+            "%s is not deleted yet: %s waits for the finalizers %s. Their controllers must be running, which for the plugin's own needs its jar on every server; then run this command again"
                 .formatted(
                     item.id(),
-                    Metadata.name(waiting),
+                    Metadata.text(waiting, "namespace").isEmpty()
+                        ? Metadata.name(waiting)
+                        : Metadata.text(waiting, "namespace") + "/" + Metadata.name(waiting),
                     JsonWriter.text(
                         waiting
                             .at("metadata", "finalizers")
