@@ -3,8 +3,11 @@ package io.binnacle.kernel.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.spi.Plugin;
+import io.binnacle.testing.ServiceProviders;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Each plugin is compiled against stand-ins for types of SPI 1.6, which its jar then leaves out.
 class LinkCheckTest {
   @TempDir private Path folder;
+  @TempDir private Path scratch;
 
   private PluginRegistry load(String spiType, String declaration, String members)
       throws IOException {
@@ -32,7 +36,9 @@ class LinkCheckTest {
         .source("acme.Unused", "package acme; final class Unused { " + type + " field; }")
         .write(folder.resolve("acme.jar"));
     return PluginRegistry.load(
-        ClassLoader.getSystemClassLoader(), Optional.of(folder), PluginSections.NONE);
+        ServiceProviders.only(Plugin.class, List.of(), scratch),
+        Optional.of(folder),
+        PluginSections.NONE);
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ final class PluginJar {
   private final Map<String, String> manifest = new LinkedHashMap<>();
   private final List<String> leftOut = new ArrayList<>();
   private final List<Path> classPath = new ArrayList<>();
+  private final List<String> resources = new ArrayList<>();
   private String service = "";
 
   static PluginJar named(String name) {
@@ -62,6 +63,11 @@ final class PluginJar {
 
   PluginJar source(String type, String text) {
     sources.put(type, text);
+    return this;
+  }
+
+  PluginJar emptyResource(String name) {
+    resources.add(name);
     return this;
   }
 
@@ -104,6 +110,9 @@ final class PluginJar {
       if (!service.isEmpty()) {
         out.putNextEntry(new JarEntry("META-INF/services/io.binnacle.spi.Plugin"));
         out.write(service.getBytes(StandardCharsets.UTF_8));
+      }
+      for (String resource : resources) {
+        out.putNextEntry(new JarEntry(resource));
       }
       List<Path> classes;
       try (Stream<Path> files = Files.walk(work.resolve("out"))) {
