@@ -6,6 +6,7 @@ import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.jvm.CacheTraining;
 import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.cli.jvm.TrainingRun;
+import io.binnacle.cluster.backup.CipherWarmUp;
 import io.binnacle.embedded.process.ControlPlaneProcess;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.EmergencyExit;
@@ -41,7 +42,10 @@ public final class Main {
     CurveProvider.install();
     try {
       switch (training) {
-        case DURABLE -> ClusterAotTraining.run(data.resolveSibling("cluster"), training.rounds());
+        case DURABLE -> {
+          CipherWarmUp.run();
+          ClusterAotTraining.run(data.resolveSibling("cluster"), training.rounds());
+        }
         case EPHEMERAL -> EnvtestAotTraining.run(data);
       }
       TrainingRun.run(training, data, training.rounds());

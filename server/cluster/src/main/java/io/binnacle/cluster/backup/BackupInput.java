@@ -15,6 +15,8 @@ import java.util.Optional;
 /// All failures are thrown as [IOException]; [BackupException#of] distinguishes a damaged backup
 /// from a disk that cannot be read.
 public final class BackupInput extends InputStream {
+  private static final int FRAMES_OF_SMALL_BACKUP = 8;
+
   private final InputStream in;
   private final BackupHeader header;
   private final FrameSeal seal;
@@ -140,7 +142,9 @@ public final class BackupInput extends InputStream {
     byte[] content =
         seal.open(index, kind, sealed)
             .orElseThrow(() -> BackupException.damaged(name + " is damaged"));
-    index++;
+    if (++index == FRAMES_OF_SMALL_BACKUP) {
+      CipherWarmUp.start();
+    }
     if (kind == BackupOutput.DATA_FRAME) {
       chunk = content;
       position = 0;
