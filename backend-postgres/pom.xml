@@ -102,7 +102,7 @@
                   <manifestEntries>
                     <Binnacle-Plugin>postgres-store</Binnacle-Plugin>
                     <Binnacle-Plugin-Version>${project.version}</Binnacle-Plugin-Version>
-                    <Binnacle-Spi>1.4</Binnacle-Spi>
+                    <Binnacle-Spi>2.0</Binnacle-Spi>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>
