@@ -286,7 +286,7 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       flag(Topic.GENERAL, "max-object-size", BYTES.orElse("1536Ki"))
           .checking(bytes -> bytes >= 3 << 19 && bytes <= 8 << 20, "must be between 1536Ki and 8Mi")
           .help(
-              "Size of the largest object, like etcd's --max-request-bytes. Larger objects that are"
+              "Size of the largest object. It is like etcd's --max-request-bytes. Larger objects that are"
                   + " already stored can be read, shrunk and deleted.");
   public static final Setting<Long> STORAGE_QUOTA =
       flag(Topic.GENERAL, "storage-quota", BYTES)

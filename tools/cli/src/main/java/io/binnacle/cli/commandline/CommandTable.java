@@ -114,15 +114,14 @@ final class CommandTable {
   private static CommandDefinition validate() {
     return command(
             "validate",
-            "Check manifests as an API server would, without a cluster. --kubernetes-version can be"
-                + " a comma-separated list or all. Exits with 1 if there are errors, and"
-                + " with 3 if an object cannot be checked.",
+            "Check manifests as an API server would, without a cluster. Exits with 1 for errors, and with 3"
+                + " if an object cannot be checked. --kubernetes-version can be a comma-separated list or all.",
             CommandSettings.VALIDATE,
             ValidateCommand::run,
             ValidateCommand.PARAMETERS)
         .withExample(
-            "Check a Helm chart", "helm template web ./chart --include-crds | binnacle validate -")
-        .withExample("Check an upgrade", "binnacle validate new.yaml --from old.yaml");
+            "Check the upgrade of a Helm chart",
+            "helm template web ./chart --include-crds | binnacle validate - --from old.yaml");
   }
 
   private static CommandDefinition plugins() {

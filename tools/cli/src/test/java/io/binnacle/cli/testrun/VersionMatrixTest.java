@@ -51,21 +51,23 @@ class VersionMatrixTest {
   }
 
   @Test
-  void checksTheGatesOfEveryVersionOnRequest() throws SpiException {
+  void checksTheGatesOfEveryVersion() throws SpiException {
     String gate = "HPAGeneration=false";
 
-    assertThat(matrix(Map.of(Setting.KUBERNETES_VERSION, "1.37,1.36", Setting.FEATURE_GATES, gate)))
+    assertThat(
+            matrix(
+                Map.of(
+                    Setting.KUBERNETES_VERSION,
+                    "1.37,1.36",
+                    Setting.FEATURE_GATES,
+                    gate,
+                    Setting.UNSUPPORTED_FEATURES,
+                    "warn")))
         .hasSize(2);
     assertThatThrownBy(
             () ->
                 matrix(
-                    Map.of(
-                        Setting.KUBERNETES_VERSION,
-                        "1.37,1.36",
-                        Setting.FEATURE_GATES,
-                        gate,
-                        Setting.UNSUPPORTED_FEATURES,
-                        "fail")))
+                    Map.of(Setting.KUBERNETES_VERSION, "1.37,1.36", Setting.FEATURE_GATES, gate)))
         .hasMessageStartingWith("Kubernetes 1.36: --feature-gates: unrecognized feature gate");
   }
 }

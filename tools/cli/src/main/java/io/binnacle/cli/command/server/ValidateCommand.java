@@ -39,18 +39,11 @@ public final class ValidateCommand {
   public static final List<Parameter> PARAMETERS =
       List.of(
           Parameter.oneOrMore(PATH, "File, directory or kustomization; - for standard input."),
-          Parameter.repeatable(
-              FROM, "OLD", "Manifests that the cluster already has, to check an upgrade."),
+          Parameter.repeatable(FROM, "OLD", "Installed manifests, to check an upgrade."),
           Parameter.flag(NAMESPACE, "NAME", "Namespace of objects that specify none.", "default")
               .withShortName("-n"),
-          Parameter.repeatable(
-              SKIP_KIND,
-              "KIND",
-              "Leave out objects of this kind, such as Secret or Certificate.cert-manager.io."),
-          Parameter.repeatable(
-              SKIP_FILE,
-              "GLOB",
-              "Leave out files, directories and Helm templates whose paths end like this."),
+          Parameter.repeatable(SKIP_KIND, "KIND", "Leave out a kind, as KIND or KIND.GROUP."),
+          Parameter.repeatable(SKIP_FILE, "GLOB", "Leave out paths that end like this."),
           Parameter.toggle(
               ALLOW_INCOMPLETE, "Exit with 0 instead of 3 if an object cannot be checked."),
           FormatFlag.PARAMETER);
