@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -95,6 +96,9 @@ class PeerPortIT {
         (SSLSocket)
             client.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) TOLD_WITHIN.toMillis());
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setApplicationProtocols(new String[] {"binnacle-peer/2"});
+      socket.setSSLParameters(parameters);
       socket.startHandshake();
       awaitDecision.run();
       socket.setSoTimeout(SILENCE_MILLIS);

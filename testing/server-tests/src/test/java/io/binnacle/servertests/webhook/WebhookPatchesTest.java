@@ -179,7 +179,7 @@ class WebhookPatchesTest {
   }
 
   @Test
-  void aPatchThatMakesTheSchemasOfACrdDifferGetsAWarning() throws Exception {
+  void aPatchThatMakesTheSchemasOfACrdDifferIsRejected() throws Exception {
     patchAfterAnother(
         "crd",
         "{'op': 'add', 'path': '/spec/versions/1/schema/openAPIV3Schema/description', 'value':"
@@ -196,7 +196,9 @@ class WebhookPatchesTest {
                  {"name": "v2", "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
             """);
 
-    assertThat(created.warnings()).singleElement().asString().contains("had the same schema");
+    assertThat(created.code()).isEqualTo(422);
+    assertThat(created.message())
+        .contains("top-level and per-version schemas are mutually exclusive");
   }
 
   @Test
