@@ -89,7 +89,9 @@ class RunScriptIT {
   @Tag(Tier.FULL)
   void printsWhatToInstallWhenMavenFindsNoSuitableJdk() throws Exception {
     ProcessResult ended =
-        shell(UNPACK + "./run", Map.of("MAVEN_OPTS", "-Dtoolchain.jdk.version=[999,)"));
+        shell(
+            UNPACK + "./run",
+            Map.of("MAVEN_OPTS", "-Dtoolchain.phase=validate -Dtoolchain.jdk.version=[999,)"));
 
     assertThat(ended.status()).isEqualTo(1);
     assertThat(ended.err().lines().filter(line -> !line.startsWith("  downloaded")))

@@ -1,7 +1,5 @@
 package io.binnacle.distribution.jar;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.binnacle.distribution.jar.EnvtestRequests.SECONDS;
 import static io.binnacle.distribution.jar.EnvtestRequests.eventually;
 import static io.binnacle.distribution.jar.EnvtestRequests.status;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `binnacle with-cluster`, and the control API of it and of `binnacle envtest`.
 @Tag(Tier.FULL)
@@ -186,7 +186,7 @@ class WithClusterIT {
         """;
     Process host = start("envtest", "--kubernetes-version=1.35");
     Run run = Run.next(host);
-    assertThat(run.kubeconfig()).isEqualTo(ownKubeconfig);
+    assertThat(run.kubeconfig()).content().contains("hidden by binnacle envtest");
     assertThat(run.call("POST", "", audited).text("kubernetesVersion")).contains("1.35");
     run.exit(7);
 

@@ -32,7 +32,7 @@ record EarlierObjects(Path folder) {
   void assertServed(ApiClient admin, int atLeast, Set<String> completed) throws Exception {
     List<ObjectValue> objects = items("expected.json", "items");
     assertThat(objects).hasSizeGreaterThanOrEqualTo(atLeast);
-    for (ObjectValue expected : objects) {
+    for (ObjectValue expected : objects.stream().filter(object -> !isJoinToken(object)).toList()) {
       String path = pathOf(expected);
       ApiResponse response = admin.get(path);
       assertThat(response.status()).as(path).isEqualTo(200);
@@ -47,6 +47,11 @@ record EarlierObjects(Path folder) {
         assertThat(response.object()).as(path).isEqualTo(expected);
       }
     }
+  }
+
+  /// Those of the samples have expired, so the server deletes them.
+  private static boolean isJoinToken(ObjectValue object) {
+    return object.text("data", "usage-bootstrap-binnacle-member").isPresent();
   }
 
   private static String pathOf(ObjectValue object) {
