@@ -1,3 +1,4 @@
 module binnacle.io/binnacletest
 
-go 1.27.0
+// A higher version would force every module that uses the package to raise its own.
+go 1.23

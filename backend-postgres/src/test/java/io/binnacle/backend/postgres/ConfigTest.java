@@ -58,7 +58,10 @@ class ConfigTest {
         new ConnectionSource(
             config("jdbc:postgresql://db/binnacle", Optional.of(file)), TextFile::read);
     assertThatThrownBy(source::check)
-        .hasMessage("storage.postgres.password-file: " + file + ": cannot be read: there is no such file or directory");
+        .hasMessage(
+            "storage.postgres.password-file: "
+                + file
+                + ": cannot be read: there is no such file or directory");
   }
 
   @Test

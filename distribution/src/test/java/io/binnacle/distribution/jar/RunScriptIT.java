@@ -91,7 +91,7 @@ class RunScriptIT {
     ProcessResult ended =
         shell(
             UNPACK + "./run",
-            Map.of("MAVEN_OPTS", "-Dtoolchain.phase=validate -Dtoolchain.jdk.version=[999,)"));
+            Map.of("MAVEN_ARGS", "-Dtoolchain.phase=validate -Dtoolchain.jdk.version=[999,)"));
 
     assertThat(ended.status()).isEqualTo(1);
     assertThat(ended.err().lines().filter(line -> !line.startsWith("  downloaded")))
