@@ -242,7 +242,8 @@ rows:
     body: {apiVersion: '{group}/v1', kind: Widget, metadata: {name: a, finalizers: [example.com/wait]}}
   - {send: 'DELETE /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.{group}'}
   send: GET /apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.{group}
-  until: {/status/conditions/Terminating/reason: InstanceDeletionInProgress}
+  until: {/status/conditions/Terminating/reason: InstanceDeletionInProgress,
+    /status/conditions/Established/reason: InitialNamesAccepted}
   after:
   - send: PATCH /apis/{group}/v1/namespaces/{ns}/widgets/a
     with: {Content-Type: application/merge-patch+json}
