@@ -9,8 +9,11 @@ import javax.tools.ToolProvider;
 /// Each module's dependencies, as written by Maven's `dependency:build-classpath`.
 static final String CLASS_PATH_FILE = "target/lint-classpath";
 
+/// MixedMutabilityReturnType wants Guava's types, and InvalidParam takes any code in a Markdown
+/// comment, such as the name of a field, for a misspelled parameter.
 static final String ERROR_PRONE =
     "-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR"
+        + " -Xep:MixedMutabilityReturnType:OFF -Xep:InvalidParam:OFF"
         + " -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true";
 
 /// The main code or the tests of a module.

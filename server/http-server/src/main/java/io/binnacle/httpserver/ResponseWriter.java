@@ -308,7 +308,7 @@ final class ResponseWriter {
     }
 
     @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
+    public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
       deflater.write(bytes, offset, length);
       crc.update(bytes, offset, length);
     }

@@ -38,7 +38,8 @@ class OwnersTest {
                 .put("blockOwnerDeletion", true)
                 .build());
     assertThat(Owners.isControlledBy(owned, OWNER)).isTrue();
-    assertThat(Owners.isControlledBy(owned, object("ns", "web", "2"))).isFalse();
+    assertThat(Owners.isControlledBy(/* object= */ owned, /* owner= */ object("ns", "web", "2")))
+        .isFalse();
     assertThat(Owners.withController(owned, KIND, OWNER)).isSameAs(owned);
   }
 
@@ -69,7 +70,10 @@ class OwnersTest {
     assertThatThrownBy(() -> Owners.withController(CHILD, KIND, object("ns", "web", "")))
         .hasMessageContaining("no UID");
     ObjectValue owned = Owners.withController(CHILD, KIND, OWNER);
-    assertThatThrownBy(() -> Owners.withController(owned, KIND, object("ns", "db", "2")))
+    assertThatThrownBy(
+            () ->
+                Owners.withController(
+                    /* object= */ owned, KIND, /* owner= */ object("ns", "db", "2")))
         .hasMessageContaining("already has a controller");
   }
 }

@@ -7,7 +7,6 @@ import io.binnacle.server.options.ControllerOptions;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ConfigurationReport;
 import io.binnacle.spi.controller.Informer;
-import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -22,8 +21,6 @@ import org.slf4j.LoggerFactory;
 /// Checks the configuration of controllers, which are otherwise created only after startup.
 public final class ControllerChecks {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerChecks.class);
-  private static final Function<GroupVersionResource, Informer> NOT_RUNNING =
-      _ -> new EmptyInformer();
 
   private final ControllerOptions options;
   private final Extensions extensions;
@@ -38,7 +35,7 @@ public final class ControllerChecks {
   /// @throws SpiException if the server must not start
   public void atStartup() throws SpiException {
     for (ExtensionChoice choice : configured()) {
-      ConfigurationReport report = extensions.checkController(choice, NOT_RUNNING);
+      ConfigurationReport report = extensions.checkController(choice, _ -> new EmptyInformer());
       for (String mistake : report.mistakes()) {
         LOG.atWarn()
             .addKeyValue("controller", choice.name())
@@ -57,7 +54,7 @@ public final class ControllerChecks {
   /// Fails as [#atStartup] does, but logs nothing.
   public void quietly() throws SpiException {
     for (ExtensionChoice choice : configured()) {
-      extensions.checkController(choice, NOT_RUNNING);
+      extensions.checkController(choice, _ -> new EmptyInformer());
     }
   }
 
@@ -69,13 +66,13 @@ public final class ControllerChecks {
   public List<String> strictly(Path serverKeys) throws SpiException {
     List<String> notes = new ArrayList<>();
     for (ExtensionChoice choice : configured()) {
-      ConfigurationReport report = extensions.checkController(choice, NOT_RUNNING);
+      ConfigurationReport report = extensions.checkController(choice, _ -> new EmptyInformer());
       if (!report.mistakes().isEmpty()) {
         throw SpiException.misconfigured(String.join("; ", report.mistakes()));
       }
       notes.addAll(report.notes());
       try {
-        extensions.tryController(choice, NOT_RUNNING);
+        extensions.tryController(choice, _ -> new EmptyInformer());
       } catch (SpiException e) {
         // Controllers default to the server's own keys, which the first startup creates.
         if (!String.valueOf(e.getMessage()).contains(serverKeys.toString())) {

@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,7 +22,7 @@ final class SharedServices implements AutoCloseable {
 
   private final PluginRegistry plugins;
   private final boolean starts;
-  private final Map<SharedService<?, ?>, Object> instances = new IdentityHashMap<>();
+  private final IdentityHashMap<SharedService<?, ?>, Object> instances = new IdentityHashMap<>();
   private final Set<SharedService<?, ?>> beingCreated =
       Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Started> started = new ArrayDeque<>();

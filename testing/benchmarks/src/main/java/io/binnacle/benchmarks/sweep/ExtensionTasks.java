@@ -151,11 +151,12 @@ final class ExtensionTasks {
   }
 
   private static String definition(String group, String conversion) {
-    String field =
-        "'f%d':{'type':'object','description':'%s','x-kubernetes-validations':[{'rule':'self.size < 10'}],'properties':{'name':{'type':'string','maxLength':63,'pattern':'^[a-z0-9-]+$'},'size':{'type':'integer','default':1}}}";
     String fields =
         IntStream.range(0, 50)
-            .mapToObj(i -> field.formatted(i, "What this field means. ".repeat(8)))
+            .mapToObj(
+                i ->
+                    "'f%d':{'type':'object','description':'%s','x-kubernetes-validations':[{'rule':'self.size < 10'}],'properties':{'name':{'type':'string','maxLength':63,'pattern':'^[a-z0-9-]+$'},'size':{'type':'integer','default':1}}}"
+                        .formatted(i, "What this field means. ".repeat(8)))
             .collect(Collectors.joining(","));
     String schema =
         "'served':true,'schema':{'openAPIV3Schema':{'type':'object','properties':{'spec':{'type':'object','properties':{"
