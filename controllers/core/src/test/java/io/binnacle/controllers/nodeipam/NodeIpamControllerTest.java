@@ -121,7 +121,10 @@ class NodeIpamControllerTest {
         new LoopbackClient(
             new CachedObjectReader(BuiltInApis::catalog, ServerTime.system()),
             request -> {
-              patches.add(new String(request.body().read(), UTF_8));
+              // Another thread sends the Events.
+              if (request.path().equals("/api/v1/nodes/a")) {
+                patches.add(new String(request.body().read(), UTF_8));
+              }
               return new Response.Content(500, "", "failed calling webhook".getBytes(UTF_8));
             });
     NodeIpamController controller =
