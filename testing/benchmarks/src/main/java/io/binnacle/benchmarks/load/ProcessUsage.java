@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Measures the CPU time and memory of another process.
-final class ProcessUsage {
+public final class ProcessUsage {
   /// The last line of a class histogram, with the numbers of objects and bytes.
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
 
@@ -31,6 +31,10 @@ final class ProcessUsage {
 
   /// Returns the user and system CPU time of a process since its start, in milliseconds.
   static double cpuMillis(Process process) {
+    return cpuMillis(process.toHandle());
+  }
+
+  public static double cpuMillis(ProcessHandle process) {
     // Linux derives the ID of a process's CPU clock from its PID. /proc counts only in steps of 10
     // ms.
     int clock = (~(int) process.pid() << 3) | 2;

@@ -144,6 +144,10 @@ public final class UpstreamCluster implements ControlPlane {
     }
   }
 
+  public int etcdPort() {
+    return etcdPort;
+  }
+
   private String etcdAddress() {
     return "http://127.0.0.1:" + etcdPort;
   }

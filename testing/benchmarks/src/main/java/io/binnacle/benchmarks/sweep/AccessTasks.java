@@ -56,7 +56,7 @@ final class AccessTasks {
         writing(
             "Three requests with each new OIDC token",
             40,
-            t -> t.each(i -> tokens.put(i, t.backends().idToken(t.namespace() + i))),
+            t -> t.each(i -> tokens.put(i, t.services().idToken(t.namespace() + i))),
             t -> t.each(i -> useToken(t, i))),
         writing(
             "Review tokens",

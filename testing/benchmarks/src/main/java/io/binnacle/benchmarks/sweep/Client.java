@@ -24,6 +24,14 @@ record Client(HttpClient http, String server, Map<String, String> headers) {
     return new Client(http, server, Map.copyOf(changed));
   }
 
+  /// The caller closes its [#http].
+  Client withNewConnection() {
+    return new Client(
+        HttpClient.newBuilder().sslContext(http.sslContext()).version(http.version()).build(),
+        server,
+        headers);
+  }
+
   Client accepting(String mediaType) {
     return with("Accept", mediaType);
   }

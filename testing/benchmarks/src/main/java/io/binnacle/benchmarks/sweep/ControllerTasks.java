@@ -179,7 +179,7 @@ final class ControllerTasks {
     trial.awaitObjects(jobs, 1, "\"Complete\"");
   }
 
-  private static void createService(Trial trial) {
+  static void createService(Trial trial) {
     deploy(trial, "deployments", "", "");
     trial
         .api()

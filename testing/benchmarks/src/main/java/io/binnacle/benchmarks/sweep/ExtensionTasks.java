@@ -76,7 +76,7 @@ final class ExtensionTasks {
                   define(
                       t,
                       "{'strategy':'Webhook','webhook':{'conversionReviewVersions':['v1'],"
-                          + t.backends().clientConfig("/convert")
+                          + t.services().clientConfig("/convert")
                           + "}}"),
               t -> createWidgets(t, "v2")),
           reading(
@@ -114,7 +114,7 @@ final class ExtensionTasks {
                     trial.namespace(),
                     RULES,
                     selector(trial),
-                    trial.backends().clientConfig(path)));
+                    trial.services().clientConfig(path)));
     awaitAdmission();
   }
 

@@ -30,9 +30,11 @@ final class RequestTasks {
       "?watch=true&sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan";
   private static final PodManifests MANIFESTS = new PodManifests(20);
 
+  /// kube-apiserver allows 100 streams.
+  private static final int WATCHES_PER_CONNECTION = 50;
+
   private static final Fixture PODS = new Fixture("pods", RequestTasks::createPods);
   private static final Fixture RELEASES = new Fixture("releases", RequestTasks::createReleases);
-  private static final Fixture LOGGING_POD = new Fixture("logs", RequestTasks::createLoggingPod);
 
   static final List<Task> ALL =
       List.of(
@@ -146,11 +148,6 @@ final class RequestTasks {
               100,
               ONE_MAP,
               t -> t.each(_ -> t.awaitObjects(t.core("configmaps"), 1, "item-0"))),
-          reading(
-              "Read 1 MB of logs",
-              5,
-              LOGGING_POD,
-              t -> t.each(_ -> t.api().accepting("*/*").drain(t.core("pods/web/log")))),
           getting("Discovery", 100, DISCOVERY, "/apis"),
           getting("Discovery of one group", 200, "application/json", "/api/v1"),
           getting("OpenAPI v3 of one group", 3, "application/json", "/openapi/v3/api/v1"),
@@ -225,24 +222,6 @@ final class RequestTasks {
         });
   }
 
-  private static void createLoggingPod(Trial trial) {
-    trial
-        .api()
-        .post(
-            "/api/v1/nodes",
-            """
-        {'metadata':{'name':'%s'},'spec':{'unschedulable':true},'status':{
-         'addresses':[{'type':'InternalIP','address':'127.0.0.1'}],'daemonEndpoints':{'kubeletEndpoint':{'Port':%d}}}}
-        """
-                .formatted(trial.namespace(), trial.backends().port()));
-    trial
-        .api()
-        .post(
-            trial.core("pods"),
-            "{'metadata':{'name':'web'},'spec':{'nodeName':'%s','containers':[{'name':'c','image':'i'}]}}"
-                .formatted(trial.namespace()));
-  }
-
   private static void listPages(Trial trial) {
     String page = trial.api().get(trial.core("pods?limit=20"));
     while (page.contains("\"continue\":\"")) {
@@ -259,10 +238,14 @@ final class RequestTasks {
   }
 
   private static void fanOut(Trial trial) throws InterruptedException {
+    List<Client> clients =
+        Stream.generate(trial.api()::withNewConnection)
+            .limit(Math.ceilDiv(trial.size(), WATCHES_PER_CONNECTION))
+            .toList();
+    String path = trial.core("configmaps?watch=true&timeoutSeconds=120");
     List<Stream<String>> watches =
         IntStream.range(0, trial.size())
-            .mapToObj(
-                _ -> trial.api().watch(trial.core("configmaps?watch=true&timeoutSeconds=120")))
+            .mapToObj(i -> clients.get(i / WATCHES_PER_CONNECTION).watch(path))
             .toList();
     trial.repeat(40, i -> trial.api().post(trial.core("configmaps"), MAP.replace("#", "" + i)));
     for (Stream<String> events : watches) {
@@ -272,5 +255,6 @@ final class RequestTasks {
         }
       }
     }
+    clients.forEach(client -> client.http().shutdownNow());
   }
 }

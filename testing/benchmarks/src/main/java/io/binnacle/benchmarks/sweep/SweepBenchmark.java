@@ -25,7 +25,7 @@ public final class SweepBenchmark {
   private static final String USAGE =
       """
       usage: sweep [--upstream DIR] [--archive DIR | --jar FILE] [--server-flag FLAG]... [--store NAME]
-                   [--tasks REGEX] [--passes 3] [--percent 100]
+                   [--flag FLAG]... [--database-pid PID] [--tasks REGEX] [--passes 3] [--percent 100]
       Without --upstream, the peer is a second Binnacle, which shows the noise.
       """;
 
@@ -36,11 +36,15 @@ public final class SweepBenchmark {
   private SweepBenchmark() {}
 
   /// @param program the command `binnacle`
+  /// @param flags more flags for `binnacle server`
+  /// @param database the main process of an external store
   /// @param percent scales the size of every task
   record Options(
       Optional<Path> upstream,
       List<String> program,
       String store,
+      List<String> flags,
+      Optional<ProcessHandle> database,
       Pattern tasks,
       int passes,
       int percent) {
@@ -56,10 +60,17 @@ public final class SweepBenchmark {
                     .map(ServerProcess::installed)
                     .orElseGet(() -> ServerProcess.java(server.jar(), server.jvmFlags())),
                 server.store(),
+                flags.all("--flag"),
+                flags.text("--database-pid").map(Options::process),
                 Pattern.compile(flags.text("--tasks").orElse("")),
                 flags.positive("--passes", 3),
                 flags.positive("--percent", 100));
           });
+    }
+
+    private static ProcessHandle process(String pid) {
+      return ProcessHandle.of(Long.parseLong(pid))
+          .orElseThrow(() -> new IllegalArgumentException("--database-pid: no process " + pid));
     }
   }
 
@@ -70,7 +81,13 @@ public final class SweepBenchmark {
 
   static List<Task> tasks() {
     return Stream.of(
-            RequestTasks.ALL, new AccessTasks().all(), ExtensionTasks.ALL, ControllerTasks.ALL)
+            RequestTasks.ALL,
+            KubeletTasks.ALL,
+            new AccessTasks().all(),
+            ExtensionTasks.ALL,
+            ControllerTasks.ALL,
+            EtcdTasks.ALL,
+            DashboardTasks.ALL)
         .flatMap(List::stream)
         .toList();
   }
@@ -80,13 +97,13 @@ public final class SweepBenchmark {
     Path directory = Files.createTempDirectory("binnacle-sweep-");
     Credentials credentials = Credentials.create(directory);
     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    try (Backends backends = new Backends(credentials, threads);
+    try (CalledServices services = new CalledServices(credentials, threads);
         TrialRunner peer =
             new TrialRunner(
-                startPeer(options, credentials, backends, threads), credentials, backends);
+                startPeer(options, credentials, services, threads), credentials, services);
         TrialRunner binnacle =
             new TrialRunner(
-                startBinnacle(options, "binnacle", credentials, backends), credentials, backends)) {
+                startBinnacle(options, "binnacle", credentials, services), credentials, services)) {
       peer.createNodes();
       binnacle.createNodes();
       return sweep(options, peer, binnacle, out);
@@ -131,30 +148,35 @@ public final class SweepBenchmark {
     return new SweepTable.Cost(runner.measure(task, size), runner.measure(task, 10 * size));
   }
 
-  private static ControlPlane startPeer(
-      Options options, Credentials credentials, Backends backends, ExecutorService threads)
+  private static Target startPeer(
+      Options options, Credentials credentials, CalledServices services, ExecutorService threads)
       throws Exception {
     if (options.upstream().isEmpty()) {
-      return startBinnacle(options, "peer", credentials, backends);
+      return startBinnacle(options, "peer", credentials, services);
     }
     UpstreamCluster.Setup setup =
         new UpstreamCluster.Setup(
             Stream.of("apiserver.crt", "apiserver.key", "tokens.csv")
                 .map(credentials::file)
                 .toList(),
-            credentials.flags("peer", backends.url()),
+            credentials.flags("peer", services.url()),
             List.of(
                 "--cluster-signing-cert-file=" + credentials.file("ca.crt"),
                 "--cluster-signing-key-file=" + credentials.file("ca.key")));
-    return UpstreamCluster.start(
-        options.upstream().get(), threads, Optional.of(CONTROLLERS), setup);
+    UpstreamCluster upstream =
+        UpstreamCluster.start(options.upstream().get(), threads, Optional.of(CONTROLLERS), setup);
+    return new Target(upstream, upstream.etcdPort(), /* isUpstream= */ true, List.of());
   }
 
-  private static ControlPlane startBinnacle(
-      Options options, String name, Credentials credentials, Backends backends) throws IOException {
-    List<String> flags = new ArrayList<>(credentials.flags(name, backends.url()));
+  private static Target startBinnacle(
+      Options options, String name, Credentials credentials, CalledServices services)
+      throws IOException {
+    List<String> flags = new ArrayList<>(credentials.flags(name, services.url()));
+    int etcdPort = UpstreamCluster.freePort();
     flags.addAll(
         List.of(
+            "--etcd-port=" + UpstreamCluster.freePort(),
+            "--etcd-insecure-port=" + etcdPort,
             "--store=" + options.store(),
             "--controllers=" + CONTROLLERS,
             "--scheduler",
@@ -162,6 +184,12 @@ public final class SweepBenchmark {
             "--token-auth-file=" + credentials.file("tokens.csv"),
             "--tls-cert-file=" + credentials.file("apiserver.crt"),
             "--tls-private-key-file=" + credentials.file("apiserver.key")));
-    return ServerProcess.startServer(options.program(), flags);
+    flags.addAll(options.flags());
+    ControlPlane server = ServerProcess.startServer(options.program(), flags);
+    List<ProcessHandle> database =
+        options.database().stream()
+            .flatMap(main -> Stream.concat(Stream.of(main), main.descendants()))
+            .toList();
+    return new Target(server, etcdPort, /* isUpstream= */ false, database);
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.benchmarks.sweep;
 
+import java.util.Iterator;
+import java.util.HashSet;
+import java.util.Set;
 import io.binnacle.benchmarks.load.Deadline;
 import io.binnacle.benchmarks.load.Workers;
 import java.time.Duration;
@@ -15,13 +18,14 @@ import java.util.stream.Stream;
 /// @param namespace exists and has a unique name, which also suits cluster-wide objects
 /// @param size the amount of work
 record Trial(
+    Target target,
     Client api,
     Client http1,
     Credentials credentials,
-    Backends backends,
+    CalledServices services,
     String namespace,
     int size) {
-  private static final int CLIENTS = 4;
+  static final int CLIENTS = 4;
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -63,24 +67,29 @@ record Trial(
 
   /// Watches until this many objects have had the text. Polling would cost more than the task.
   void awaitObjects(String collection, int count, String text) {
-    try (Stream<String> events =
-        api.watch(
-            collection
-                + (collection.contains("?") ? "&" : "?")
-                + "watch=true&timeoutSeconds="
-                + LIMIT.toSeconds())) {
-      long found =
-          events
-              .filter(event -> event.contains(text))
-              .map(event -> field(event.substring(event.indexOf("\"metadata\":")), "name"))
-              .distinct()
-              .limit(count)
-              .count();
-      if (found < count) {
-        throw new IllegalStateException(
-            found + " of " + count + " in " + collection + " have " + text);
+    String watch =
+        collection
+            + (collection.contains("?") ? "&" : "?")
+            + "watch=true&timeoutSeconds="
+            + LIMIT.toSeconds();
+    Set<String> found = new HashSet<>();
+    Deadline deadline = Deadline.after(LIMIT);
+    // kube-apiserver ends a watch that falls behind.
+    while (!deadline.hasPassed()) {
+      try (Stream<String> events = api.watch(watch)) {
+        for (Iterator<String> each = events.iterator(); found.size() < count && each.hasNext(); ) {
+          String event = each.next();
+          if (event.contains(text)) {
+            found.add(field(event.substring(event.indexOf("\"metadata\":")), "name"));
+          }
+        }
+      }
+      if (found.size() == count) {
+        return;
       }
     }
+    throw new IllegalStateException(
+        found.size() + " of " + count + " in " + collection + " have " + text);
   }
 
   /// Returns the first string with this name in JSON.

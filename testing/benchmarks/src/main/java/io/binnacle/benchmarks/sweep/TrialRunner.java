@@ -1,6 +1,5 @@
 package io.binnacle.benchmarks.sweep;
 
-import io.binnacle.benchmarks.load.ControlPlane;
 import io.binnacle.benchmarks.load.Deadline;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -17,18 +16,18 @@ final class TrialRunner implements AutoCloseable {
   private static final double QUIET_MILLIS = 12;
   private static final Duration QUIET_LIMIT = Duration.ofSeconds(5);
 
-  private final ControlPlane plane;
+  private final Target target;
   private final Credentials credentials;
-  private final Backends backends;
+  private final CalledServices services;
   private final Client http2;
   private final Client http1;
   private final Set<String> namespaces = new HashSet<>();
 
-  TrialRunner(ControlPlane plane, Credentials credentials, Backends backends)
+  TrialRunner(Target target, Credentials credentials, CalledServices services)
       throws IOException, GeneralSecurityException {
-    this.plane = plane;
+    this.target = target;
     this.credentials = credentials;
-    this.backends = backends;
+    this.services = services;
     this.http2 = client(HttpClient.Version.HTTP_2);
     this.http1 = client(HttpClient.Version.HTTP_1_1);
   }
@@ -36,7 +35,7 @@ final class TrialRunner implements AutoCloseable {
   private Client client(HttpClient.Version version) throws IOException, GeneralSecurityException {
     HttpClient http =
         HttpClient.newBuilder().sslContext(credentials.anonymous()).version(version).build();
-    return new Client(http, plane.address(), Map.of("Content-Type", "application/json"))
+    return new Client(http, target.plane().address(), Map.of("Content-Type", "application/json"))
         .accepting("application/json")
         .withToken(Credentials.ADMIN_TOKEN);
   }
@@ -51,14 +50,14 @@ final class TrialRunner implements AutoCloseable {
         task.reads()
             .map(fixture -> fixture.name() + "-" + size)
             .orElse("trial-" + namespaces.size());
-    Trial trial = new Trial(http2, http1, credentials, backends, namespace, size);
+    Trial trial = new Trial(target, http2, http1, credentials, services, namespace, size);
     if (namespaces.add(namespace)) {
       http2.post("/api/v1/namespaces", "{'metadata':{'name':'" + namespace + "'}}");
       trial.awaitObjects(trial.core("serviceaccounts"), 1, "default");
       task.reads().map(Task.Fixture::create).orElse(task.prepare()).run(trial);
       awaitQuiet();
     }
-    double before = plane.cpuMillis();
+    double before = target.cpuMillis();
     task.run().run(trial);
     return awaitQuiet() - before;
   }
@@ -67,9 +66,9 @@ final class TrialRunner implements AutoCloseable {
   private double awaitQuiet() throws InterruptedException {
     Deadline deadline = Deadline.after(QUIET_LIMIT);
     while (true) {
-      double before = plane.cpuMillis();
+      double before = target.cpuMillis();
       Thread.sleep(QUIET_WINDOW);
-      if (plane.cpuMillis() - before < QUIET_MILLIS || deadline.hasPassed()) {
+      if (target.cpuMillis() - before < QUIET_MILLIS || deadline.hasPassed()) {
         return before;
       }
     }
@@ -79,6 +78,6 @@ final class TrialRunner implements AutoCloseable {
   public void close() throws IOException {
     http1.http().shutdownNow();
     http2.http().shutdownNow();
-    plane.close();
+    target.plane().close();
   }
 }

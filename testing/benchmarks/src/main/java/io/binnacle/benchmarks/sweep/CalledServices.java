@@ -17,8 +17,8 @@ import java.util.Base64;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
-/// One HTTPS server for all that the control planes call: webhooks, an OIDC issuer and a kubelet.
-final class Backends implements AutoCloseable {
+/// What the control planes call: webhooks, an OIDC issuer and kubelets.
+final class CalledServices implements AutoCloseable {
   private static final Base64.Encoder BASE64_URL = Base64.getUrlEncoder().withoutPadding();
   private static final String LOG = "2027-01-01T00:00:00Z GET /cart 200 12ms\n".repeat(25_000);
   private static final String ADD_ANNOTATION =
@@ -28,10 +28,12 @@ final class Backends implements AutoCloseable {
                   .getBytes(StandardCharsets.UTF_8));
 
   private final HttpsServer server;
+  private final EchoKubelet echo;
   private final KeyPair issuerKeys;
   private final String caBundle;
 
-  Backends(Credentials credentials, Executor threads) throws IOException, GeneralSecurityException {
+  CalledServices(Credentials credentials, Executor threads)
+      throws IOException, GeneralSecurityException {
     // Otherwise each response waits 40 ms for an acknowledgment of its headers.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -45,7 +47,7 @@ final class Backends implements AutoCloseable {
     serve(
         "/mutate",
         review -> admit(review, ",'patchType':'JSONPatch','patch':'" + ADD_ANNOTATION + "'"));
-    serve("/convert", Backends::convert);
+    serve("/convert", CalledServices::convert);
     serve("/containerLogs", _ -> LOG);
     serve(
         "/.well-known/openid-configuration",
@@ -58,6 +60,7 @@ final class Backends implements AutoCloseable {
                 .formatted(
                     BASE64_URL.encodeToString(Arrays.copyOfRange(modulus, 1, modulus.length))));
     server.start();
+    echo = new EchoKubelet(credentials.withCertificate("apiserver"), threads);
   }
 
   private void serve(String path, UnaryOperator<String> respond) {
@@ -101,6 +104,10 @@ final class Backends implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
+  int echoPort() {
+    return echo.port();
+  }
+
   String url() {
     return "https://127.0.0.1:" + port();
   }
@@ -129,7 +136,8 @@ final class Backends implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     server.stop(0);
+    echo.close();
   }
 }
