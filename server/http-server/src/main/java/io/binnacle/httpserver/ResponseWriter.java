@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpHeader;
@@ -121,7 +120,7 @@ final class ResponseWriter {
       } else if (body.length() > COMPRESSION_THRESHOLD && acceptsGzip(request)) {
         response.addHeader("Content-Encoding", "gzip");
         response.addHeader("Vary", "Accept-Encoding");
-        writeCompressed(body, output);
+        writeCompressed(content, output);
       } else {
         response.setContentLengthLong(body.length());
         writePlain(body, output);
@@ -141,23 +140,28 @@ final class ResponseWriter {
     }
   }
 
-  private static void writeCompressed(ContentBody body, HttpOutput output) throws IOException {
-    if (body.length() >= TransferThreads.MIN_BODY_BYTES
-        && TransferThreads.tryWrite(out -> compress(body::writeTo, out), output)) {
-      output.close();
+  private static void writeCompressed(Response.Content content, HttpOutput output)
+      throws IOException {
+    ContentBody body = content.body();
+    GzipEncoder gzip = new GzipEncoder();
+    GzipEncoder.begin(output);
+    // A document with an ETag, such as OpenAPI's, is the same for many requests.
+    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _)
+        && content.headers().stream().anyMatch(header -> header.name().equals("ETag"))) {
+      for (byte[] chunk : chunks) {
+        gzip.compressShared(chunk, output);
+      }
     } else {
-      compress(body::writeTo, output);
+      transfer(body.length(), out -> gzip.compress(body::writeTo, out), output);
     }
+    // Not after a failure: the response would end as if it were complete.
+    gzip.end(output);
+    output.close();
   }
 
-  private static void compress(BodyWriter body, OutputStream out) throws IOException {
-    FastGzip zipped = new FastGzip(out);
-    try {
-      body.writeTo(zipped);
-      // Not after a failure: the response would end as if it were complete.
-      zipped.close();
-    } finally {
-      zipped.releaseCompressor();
+  private static void transfer(long length, BodyWriter body, HttpOutput output) throws IOException {
+    if (length < TransferThreads.MIN_BODY_BYTES || !TransferThreads.tryWrite(body, output)) {
+      body.writeTo(output);
     }
   }
 
@@ -166,10 +170,7 @@ final class ResponseWriter {
       output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
       return;
     }
-    if (body.length() < TransferThreads.MIN_BODY_BYTES
-        || !TransferThreads.tryWrite(body::writeTo, output)) {
-      body.writeTo(output);
-    }
+    transfer(body.length(), body::writeTo, output);
     output.close();
   }
 
@@ -297,24 +298,5 @@ final class ResponseWriter {
   /// end as if it were complete.
   private static void abort(HttpServletRequest request, Throwable cause) {
     getServletContextRequest(request).getServletChannel().abort(cause);
-  }
-
-  private static final class FastGzip extends GZIPOutputStream {
-    private final AdaptiveDeflater deflater;
-
-    FastGzip(OutputStream out) throws IOException {
-      super(out, 4 << 10);
-      deflater = new AdaptiveDeflater(def, out);
-    }
-
-    @Override
-    public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
-      deflater.write(bytes, offset, length);
-      crc.update(bytes, offset, length);
-    }
-
-    void releaseCompressor() {
-      def.end();
-    }
   }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterOutputStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ class AdaptiveDeflaterTest {
 
   /// The last size ends the input exactly with a window.
   @ParameterizedTest
-  @ValueSource(ints = {0, 999, 3_000_000, 3 << 16})
+  @ValueSource(ints = {0, 999, 3_000_000, 3 << 10})
   void mixedDataIsRestoredAndRepetitionsAreStillFound(int randomBytes) throws Exception {
     byte[] random = new byte[randomBytes];
     new Random(randomBytes).nextBytes(random);
@@ -31,9 +30,8 @@ class AdaptiveDeflaterTest {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     ByteArrayOutputStream restored = new ByteArrayOutputStream();
 
-    try (Deflater deflater = new Deflater();
-        Inflater inflater = new Inflater()) {
-      AdaptiveDeflater compressor = new AdaptiveDeflater(deflater, compressed);
+    try (AdaptiveDeflater compressor = new AdaptiveDeflater(compressed);
+        Inflater inflater = new Inflater(/* nowrap= */ true)) {
       for (byte[] part : List.of(base64, JSON, base64)) {
         input.writeBytes(part);
         compressor.write(part, 0, part.length);
@@ -45,6 +43,8 @@ class AdaptiveDeflaterTest {
     }
 
     assertThat(restored.toByteArray()).isEqualTo(input.toByteArray());
-    assertThat(compressed.size()).isLessThan(2 * base64.length * 8 / 10 + JSON.length / 10);
+    // The Base64 is stored, and so is at most one window of the JSON.
+    assertThat(compressed.size())
+        .isBetween(2 * base64.length * 9 / 10 - (128 << 10), 2 * base64.length + JSON.length / 4);
   }
 }

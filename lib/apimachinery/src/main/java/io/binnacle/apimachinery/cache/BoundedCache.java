@@ -38,6 +38,12 @@ public final class BoundedCache<K, V> {
     return new BoundedCache<>(builder().weakValues().build());
   }
 
+  /// Returns a cache that compares keys by identity, and keeps a value until nothing else refers to
+  /// its key and the cache is used again.
+  public static <K, V> BoundedCache<K, V> whileKeyReferenced() {
+    return new BoundedCache<>(builder().weakKeys().build());
+  }
+
   /// Returns a cache whose values expire when they have not been used for some time.
   public static <K, V> BoundedCache<K, V> whileUsed(Duration idleTime) {
     return new BoundedCache<>(builder().expireAfterAccess(idleTime).build());

@@ -2,6 +2,8 @@ package io.binnacle.apimachinery.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.binnacle.testing.Polling;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -56,6 +58,23 @@ class BoundedCacheTest {
 
     assertThat(values.getWithoutWaiting("a", Object::new)).isSameAs(first);
     assertThat(values.getWithoutWaiting("b", Object::new)).isNotSameAs(first);
+  }
+
+  @Test
+  void aValueIsReleasedWithItsKey() throws Exception {
+    BoundedCache<List<String>, Object> values = BoundedCache.whileKeyReferenced();
+    List<String> key = new ArrayList<>();
+    Object kept = values.getWithoutWaiting(key, Object::new);
+    WeakReference<Object> ofEqualKey =
+        new WeakReference<>(values.getWithoutWaiting(new ArrayList<>(), Object::new));
+
+    Polling.eventually(
+        () -> {
+          System.gc();
+          values.dropExpired();
+          return ofEqualKey.get() == null;
+        });
+    assertThat(values.find(key)).containsSame(kept);
   }
 
   @Test
