@@ -39,6 +39,12 @@ final class ConnectionPool {
     OutboundConnection open() throws OutboundException;
   }
 
+  /// Sends a request, and closes the connection if that fails.
+  @FunctionalInterface
+  interface Exchange {
+    OutboundResponse on(OutboundConnection connection) throws OutboundException;
+  }
+
   /// Sends a request over an idle connection, or else over a new one. If the server has closed the
   /// idle connection, sends the request again: it may then arrive twice.
   ///
@@ -49,18 +55,32 @@ final class ConnectionPool {
       Opener opener,
       RequestCancellation cancellation)
       throws OutboundException {
+    return exchange(
+        connection -> HttpExchange.sendWithoutReadTimeout(message.get(), connection),
+        filter,
+        opener,
+        cancellation);
+  }
+
+  /// As [#send], for a caller that sets its own timeouts.
+  OutboundResponse exchange(
+      Exchange exchange,
+      Predicate<OutboundConnection> filter,
+      Opener opener,
+      RequestCancellation cancellation)
+      throws OutboundException {
     Optional<OutboundConnection> kept = take(filter);
     if (kept.isPresent()) {
       cancellation.setCloseAction(kept.get()::close);
       try {
-        return HttpExchange.sendWithoutReadTimeout(message.get(), kept.get());
+        return exchange.on(kept.get());
       } catch (OutboundException e) {
         if (cancellation.isCancelled() || e.getCause() instanceof ProtocolException) {
           throw e;
         }
       }
     }
-    return HttpExchange.sendWithoutReadTimeout(message.get(), opener.open());
+    return exchange.on(opener.open());
   }
 
   /// Takes a connection that can be used again, the one that was used last.

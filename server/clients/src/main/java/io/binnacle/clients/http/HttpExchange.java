@@ -34,10 +34,24 @@ final class HttpExchange {
   /// deadline. Closes the connection if the request fails.
   static OutboundResponse sendWithoutReadTimeout(
       RequestMessage request, OutboundConnection connection) throws OutboundException {
+    return send(request, connection, Duration.ZERO, Duration.ZERO);
+  }
+
+  /// Sends a request, and closes the connection if that fails.
+  ///
+  /// @param headerTimeout limits each read of the response's headers; zero for no limit
+  /// @param bodyTimeout limits each later read; zero for no limit
+  static OutboundResponse send(
+      RequestMessage request,
+      OutboundConnection connection,
+      Duration headerTimeout,
+      Duration bodyTimeout)
+      throws OutboundException {
     boolean succeeded = false;
     try {
-      connection.setReadTimeout(Duration.ZERO);
+      connection.setReadTimeout(headerTimeout);
       OutboundResponse response = send(request, connection);
+      connection.setReadTimeout(bodyTimeout);
       connection.reportCertificate();
       succeeded = true;
       return response;

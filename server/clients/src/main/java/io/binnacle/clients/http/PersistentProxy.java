@@ -3,13 +3,11 @@ package io.binnacle.clients.http;
 import io.binnacle.apimachinery.address.HostAndPort;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
-import io.binnacle.kernel.exchange.ProxiedBody;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.storage.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.time.Duration;
@@ -67,7 +65,7 @@ public final class PersistentProxy {
         response.status(),
         response.header("Content-Type").orElse(""),
         ProxyHeaders.forResponse(response.headers()),
-        new Body(response, cancellation));
+        new PooledResponse(response, pool, cancellation));
   }
 
   private static boolean onlyReads(RawRequest request) {
@@ -193,37 +191,5 @@ public final class PersistentProxy {
     return cancelled
         ? new OutboundException("context deadline exceeded", cause, cause.failedToConnect())
         : cause;
-  }
-
-  /// The body of a response. Keeps the connection for other requests when it has been read.
-  private final class Body implements ProxiedBody {
-    private final OutboundResponse response;
-    private final OutboundResponseBody bytes;
-    private final RequestCancellation cancellation;
-
-    Body(OutboundResponse response, RequestCancellation cancellation) {
-      this.response = response;
-      this.bytes = response.proxiedBody();
-      this.cancellation = cancellation;
-    }
-
-    @Override
-    public List<byte[]> next() {
-      try {
-        List<byte[]> next = bytes.next();
-        if (next.isEmpty()) {
-          pool.release(response, cancellation);
-        }
-        return next;
-      } catch (UncheckedIOException e) {
-        cancellation.cancel();
-        throw e;
-      }
-    }
-
-    @Override
-    public void close() {
-      cancellation.cancel();
-    }
   }
 }

@@ -1,5 +1,8 @@
 package io.binnacle.clients.http;
 
+import java.util.function.Consumer;
+import io.binnacle.tls.TlsClient;
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.ClientConnection;
 import io.binnacle.kernel.exchange.Header;
@@ -7,15 +10,14 @@ import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.spi.model.Status;
 import io.binnacle.tls.OutboundTls;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Proxies requests to kubelets, pods and services as kube-apiserver does, each over a new
-/// connection. Thread-safe; blocks.
+/// Proxies requests to kubelets, pods and services as kube-apiserver does. A client's own requests
+/// each get a new connection. Thread-safe; blocks.
 public final class Proxy {
   private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -25,6 +27,9 @@ public final class Proxy {
 
   private final OutboundTls tls;
   private final Dialer dialer;
+
+  /// A connection serves only requests that would verify the kubelet in the same way.
+  private final BoundedCache<TlsClient, ConnectionPool> pools = BoundedCache.whileKeyReferenced();
 
   public Proxy(OutboundTls tls, Dialer dialer) {
     this.dialer = dialer;
@@ -140,10 +145,11 @@ public final class Proxy {
         response.proxiedBody());
   }
 
-  /// Sends a GET of the server itself to a kubelet, for example for a pod's logs.
+  /// Sends a GET of the server itself to a kubelet, for example for a pod's logs, over a connection
+  /// that stays open for the next.
   ///
   /// @param timeout how long the headers of the response may take
-  public OutboundResponse get(
+  public PooledResponse get(
       RawRequest request, Destination destination, String path, String query, Duration timeout)
       throws OutboundException {
     RequestMessage message =
@@ -153,7 +159,16 @@ public final class Proxy {
             List.of(
                 new Header("Host", destination.authority()),
                 new Header("User-Agent", "Go-http-client/1.1")));
-    return send(destination, message, timeout, request.client());
+    TlsClient client = tls.client(destination.type());
+    ConnectionPool pool = pools.get(client, _ -> new ConnectionPool());
+    RequestCancellation cancellation = new RequestCancellation(request.client(), Optional.empty());
+    OutboundResponse response =
+        pool.exchange(
+            connection -> HttpExchange.send(message, connection, timeout, IDLE_TIMEOUT),
+            connection -> connection.isConnectedTo(addressOf(destination)),
+            () -> open(destination, client, message, cancellation::setCloseAction),
+            cancellation);
+    return new PooledResponse(response, pool, cancellation);
   }
 
   /// Sends a request and waits for the headers of the response.
@@ -164,29 +179,25 @@ public final class Proxy {
   private OutboundResponse send(
       Destination destination, RequestMessage request, Duration timeout, ClientConnection client)
       throws OutboundException {
-    OutboundConnection connection = open(destination, request, client);
-    try {
-      connection.setReadTimeout(timeout);
-      OutboundResponse response = HttpExchange.send(request, connection);
-      connection.setReadTimeout(IDLE_TIMEOUT);
-      return response;
-    } catch (IOException e) {
-      connection.close();
-      throw GoNetworkErrors.exchangeError(e);
-    } catch (RuntimeException e) {
-      connection.close();
-      throw e;
-    }
+    OutboundConnection connection =
+        open(destination, tls.client(destination.type()), request, client::onDisconnect);
+    return HttpExchange.send(request, connection, timeout, IDLE_TIMEOUT);
+  }
+
+  private static InetSocketAddress addressOf(Destination destination) {
+    return InetSocketAddress.createUnresolved(destination.host(), destination.port());
   }
 
   private OutboundConnection open(
-      Destination destination, RequestMessage request, ClientConnection client)
+      Destination destination,
+      TlsClient client,
+      RequestMessage request,
+      Consumer<Runnable> cancellation)
       throws OutboundException {
-    InetSocketAddress address =
-        InetSocketAddress.createUnresolved(destination.host(), destination.port());
+    InetSocketAddress address = addressOf(destination);
     Optional<TlsParameters> parameters =
         destination.secure()
-            ? Optional.of(new TlsParameters(tls.client(destination.type()), destination.host()))
+            ? Optional.of(new TlsParameters(client, destination.host()))
             : Optional.empty();
     try {
       return OutboundConnection.open(
@@ -197,7 +208,7 @@ public final class Proxy {
               .filter(_ -> !request.isUpgrade()),
           parameters,
           OutboundConnection.DIAL_TIMEOUT,
-          client::onDisconnect);
+          cancellation);
     } catch (OutboundException e) {
       if (destination.type() != OutboundTls.Backend.KUBELET || !e.isCertificateRejection()) {
         throw e;

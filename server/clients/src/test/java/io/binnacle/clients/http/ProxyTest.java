@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.InputStreamReader;
+import java.io.BufferedReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.ByteTunnel;
 import io.binnacle.kernel.exchange.ClientConnection;
@@ -440,6 +442,63 @@ class ProxyTest {
   private void leaveOnceAsked(Leaver client) {
     asked.join();
     client.leave();
+  }
+
+  @Test
+  void ownRequestsShareAConnectionOnlyIfTheyVerifyTheBackendAlike() throws Exception {
+    Thread.ofVirtual().start(this::answerWithConnectionNumbers);
+    Destination kubelet =
+        new Destination(false, there().host(), there().port(), OutboundTls.Backend.KUBELET);
+
+    assertThat(List.of(log(kubelet), log(kubelet), log(there()), log(kubelet)))
+        .containsExactly("1", "1", "2", "1");
+
+    // The rest of an abandoned response must not pass for the next one.
+    proxy.get(get(Map.of()), kubelet, "/x", "", Duration.ofMinutes(1)).close();
+    assertThat(log(kubelet)).isEqualTo("3");
+  }
+
+  private String log(Destination destination) throws Exception {
+    Leaver client = new Leaver();
+    try (PooledResponse log =
+        proxy.get(
+            request("GET", "/x", Map.of(), new byte[0], client),
+            destination,
+            "/x",
+            "",
+            Duration.ofMinutes(1))) {
+      String text = new String(log.next().getFirst(), StandardCharsets.UTF_8);
+      assertThat(log.next()).isEmpty();
+      client.leave();
+      return text;
+    }
+  }
+
+  private void answerWithConnectionNumbers() {
+    try {
+      for (int number = 1; ; number++) {
+        Socket socket = backend.accept();
+        String response = "HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n" + number;
+        Thread.ofVirtual().start(() -> answerEach(socket, response));
+      }
+    } catch (IOException closed) {
+      // The test has ended.
+    }
+  }
+
+  private static void answerEach(Socket socket, String response) {
+    try (socket;
+        BufferedReader in =
+            new BufferedReader(
+                new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        if (line.isEmpty()) {
+          socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+        }
+      }
+    } catch (IOException closed) {
+      // The proxy has hung up.
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.apis.core.pod;
 
+import io.binnacle.clients.http.PooledResponse;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apis.proxy.ConnectSteps;
@@ -68,19 +69,20 @@ final class PodLogOperation implements Operation {
             + path
             + (query.isEmpty() ? "" : "?" + query);
     try {
-      OutboundResponse response =
+      PooledResponse log =
           proxy.get(
               request.raw(),
               kubelet,
               path,
               query,
               options.follow() ? Proxy.IDLE_TIMEOUT : READ_TIMEOUT);
+      OutboundResponse response = log.response();
       if (response.status() < 200 || response.status() > 206) {
         throw kubeletError(response, url, request.name());
       }
       return StreamWebSocket.isRequested(request.headers())
-          ? StreamWebSocket.respond(request.headers(), response.proxiedBody())
-          : new Response.Proxied(200, "text/plain", List.of(), response.proxiedBody());
+          ? StreamWebSocket.respond(request.headers(), log)
+          : new Response.Proxied(200, "text/plain", List.of(), log);
     } catch (OutboundException e) {
       throw requestError(url, e.message());
     } catch (IOException e) {
