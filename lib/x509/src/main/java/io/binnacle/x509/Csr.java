@@ -143,8 +143,7 @@ public final class Csr {
   /// Returns whether the request is signed with a key, by an algorithm that Go accepts for
   /// requests. Unlike for certificates, those include SHA-1.
   public boolean isSignedWith(PublicKey key) throws CertificateParsingException {
-    CertificateSignature parsed =
-        CertificateSignature.of(Der.sequenceOf(encodedAlgorithm), signedPart, signature);
+    CertificateSignature parsed = parseSignature();
     return parsed.usesSha1()
         ? decodeKey().equals(Optional.of(key)) && hasValidSignature()
         : parsed.error(key).isEmpty();
@@ -175,6 +174,24 @@ public final class Csr {
   }
 
   private boolean verify() throws OperatorCreationException {
+    return hasUsualSignature() || verifyAnyAlgorithm();
+  }
+
+  /// Is faster than Bouncy Castle's verifier, which computes each signature twice.
+  private boolean hasUsualSignature() {
+    try {
+      CertificateSignature parsed = parseSignature();
+      return decodeKey().filter(key -> parsed.error(key).isEmpty()).isPresent();
+    } catch (CertificateParsingException unusual) {
+      return false;
+    }
+  }
+
+  private CertificateSignature parseSignature() throws CertificateParsingException {
+    return CertificateSignature.of(Der.sequenceOf(encodedAlgorithm), signedPart, signature);
+  }
+
+  private boolean verifyAnyAlgorithm() throws OperatorCreationException {
     try {
       ContentVerifier verifier =
           new JcaContentVerifierProviderBuilder().build(publicKey).get(signatureAlgorithm);

@@ -1,5 +1,7 @@
 package io.binnacle.controllers.certificate.crypto;
 
+import io.binnacle.x509.Signatures;
+import java.security.cert.X509Certificate;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.files.PemFile;
 import io.binnacle.spi.ErrorKind;
@@ -30,23 +32,23 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import org.bouncycastle.cert.CertException;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 
 /// A certificate authority that signs the requests of others. Immutable.
 public final class SigningCa {
   private static final int SERIAL_NUMBER_BYTES = 16;
 
+  private final X509Certificate parsed;
   private final X509CertificateHolder certificate;
   private final PrivateKey key;
 
-  private SigningCa(X509CertificateHolder certificate, PrivateKey key) {
-    this.certificate = certificate;
+  private SigningCa(X509Certificate parsed, PrivateKey key) throws CertificateException {
+    this.parsed = parsed;
+    this.certificate = new JcaX509CertificateHolder(parsed);
     this.key = key;
   }
 
@@ -57,7 +59,7 @@ public final class SigningCa {
   public static SigningCa read(Path certificateFile, Path keyFile) throws SpiException {
     try {
       return new SigningCa(
-          new JcaX509CertificateHolder(PemFile.read(certificateFile).certificates().getFirst()),
+          PemFile.read(certificateFile).certificates().getFirst(),
           PemFile.read(keyFile).privateKey());
     } catch (CertificateException e) {
       throw SpiException.misconfigured(certificateFile + ": " + e.getMessage());
@@ -97,14 +99,15 @@ public final class SigningCa {
       addAlternativeNames(builder, request.alternativeNames(), subject);
       X509CertificateHolder signed =
           builder.build(new JcaContentSignerBuilder(signatureAlgorithm()).build(key));
-      if (!signed.isSignatureValid(new JcaContentVerifierProviderBuilder().build(certificate))) {
+      String pem = PemBlock.encode(PemBlock.CERTIFICATE, signed.getEncoded());
+      X509Certificate issued = Certificates.parse(pem).getFirst();
+      if (!Signatures.isSignedBy(issued, parsed)) {
         throw SpiException.misconfigured(
             "the private key of the signing CA does not match its certificate");
       }
-      String pem = PemBlock.encode(PemBlock.CERTIFICATE, signed.getEncoded());
-      checkSubject(pem, request.subject());
+      checkSubject(issued, request.subject());
       return pem;
-    } catch (IOException | OperatorCreationException | CertificateException | CertException e) {
+    } catch (IOException | OperatorCreationException | CertificateException e) {
       throw new SpiException(
           ErrorKind.INTERNAL, "CERTIFICATE", "cannot sign a certificate: " + e.getMessage(), e);
     }
@@ -152,10 +155,9 @@ public final class SigningCa {
   }
 
   /// Reads the certificate as the API server will, and requires the identity that was approved.
-  private static void checkSubject(String certificate, DistinguishedName approved)
+  private static void checkSubject(X509Certificate certificate, DistinguishedName approved)
       throws CertificateException {
-    DistinguishedName issued =
-        DistinguishedName.subjectOf(Certificates.parse(certificate).getFirst());
+    DistinguishedName issued = DistinguishedName.subjectOf(certificate);
     if (!issued.commonName().equals(approved.commonName())
         || !HashTables.setOf(issued.organizations())
             .equals(HashTables.setOf(approved.organizations()))) {
