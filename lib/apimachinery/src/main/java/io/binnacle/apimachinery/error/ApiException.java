@@ -9,6 +9,7 @@ import java.util.Optional;
 /// request pipeline.
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
+  private static final int SERVER_ERROR = 500;
 
   private final transient Status status;
   private final String continueToken;
@@ -31,7 +32,13 @@ public final class ApiException extends RuntimeException {
   }
 
   private ApiException(Status status, String continueToken, FailureSource source) {
-    super(status.message());
+    // Clients' errors, such as 404 and 409, are routine and never logged with a stack trace, which
+    // would be a tenth of their cost.
+    super(
+        status.message(),
+        /* cause= */ null,
+        /* enableSuppression= */ true,
+        /* writableStackTrace= */ status.code() >= SERVER_ERROR);
     this.status = status;
     this.continueToken = continueToken;
     this.source = source;

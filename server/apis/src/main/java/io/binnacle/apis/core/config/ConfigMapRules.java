@@ -46,7 +46,11 @@ final class ConfigMapRules implements KindRules {
 
   /// Returns the length in bytes that base64 text has when decoded.
   static long decodedSize(String base64) {
-    long digits = base64.chars().filter(c -> c != '=' && !Character.isWhitespace(c)).count();
+    long digits = 0;
+    for (int i = 0; i < base64.length(); i++) {
+      char letter = base64.charAt(i);
+      digits += letter > ' ' && letter != '=' ? 1 : 0;
+    }
     return digits * 3 / 4;
   }
 
