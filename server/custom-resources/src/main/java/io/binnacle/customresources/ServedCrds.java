@@ -173,7 +173,8 @@ public final class ServedCrds {
   public interface Plugins {
     PluginOperations operationsOf(GroupVersionResource resource);
 
-    /// Replaces the custom resources of the catalog by these and the plugins' own.
+    /// Replaces the custom resources of the catalog by these, which are in [#DISCOVERY_ORDER], and
+    /// the plugins' own.
     void serve(List<CustomResource> ofCrds);
   }
 

@@ -23,6 +23,11 @@ final class CustomKinds {
   /// The delay before the next check.
   static final Duration SERVING_DELAY = Duration.ofMillis(100);
 
+  private static final int FEW_CRDS = 100;
+
+  /// Less than a second, so that a test that waits for an idle control plane also waits for this.
+  private static final int MAX_BATCH_MILLIS = 800;
+
   private final Supplier<List<ApiResource>> resources;
 
   /// The served versions of the established CRDs, by name. CRDs are large, so only this is
@@ -55,6 +60,14 @@ final class CustomKinds {
         .filter(crd -> crd.spec().conversion().strategy().equals("Webhook"))
         .map(CustomResourceDefinition::name)
         .ifPresent(convertedByWebhook::add);
+  }
+
+  /// Returns how long to gather changes of CRDs. A check reads all kinds, so one for each change
+  /// would make the installation of many CRDs quadratic.
+  synchronized Duration batchPeriod() {
+    return established.size() < FEW_CRDS
+        ? Duration.ZERO
+        : Duration.ofMillis(Math.min(established.size(), MAX_BATCH_MILLIS));
   }
 
   synchronized boolean hasUsedConversionWebhook(Kind kind) {

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.garbagecollector;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.common.QueueingController;
@@ -50,6 +51,8 @@ public final class GarbageCollector extends QueueingController implements Lifecy
   /// The objects with an owner of a kind that is not served.
   private final Set<ObjectKey> withUnknownOwner = ConcurrentHashMap.newKeySet();
 
+  private final AtomicBoolean isRefreshPostponed = new AtomicBoolean();
+
   public GarbageCollector(PluginContext context) {
     this.graph =
         new OwnerGraph(
@@ -83,7 +86,13 @@ public final class GarbageCollector extends QueueingController implements Lifecy
             CustomResourceDefinition.TYPE,
             (before, after) -> {
               customKinds.changed(before, after);
-              return List.of(SERVED_KINDS);
+              Duration period = customKinds.batchPeriod();
+              if (period.isZero()) {
+                return List.of(SERVED_KINDS);
+              }
+              isRefreshPostponed.set(true);
+              queue.addAfter(SERVED_KINDS, period);
+              return List.of();
             }),
         Triggers.onChange(
             APIService.TYPE,
@@ -108,6 +117,10 @@ public final class GarbageCollector extends QueueingController implements Lifecy
     }
     if (!key.name().contains("/")) {
       return pollGroup(key.name(), client.untyped());
+    }
+    if (isRefreshPostponed.getAndSet(false)) {
+      // The object may have dependents of a new kind.
+      refreshKinds();
     }
     kinds.awaitSync();
     Optional<GraphNode> node = graph.find(key);
@@ -143,7 +156,7 @@ public final class GarbageCollector extends QueueingController implements Lifecy
     }
     return customKinds.areServed()
         ? new Result.Done()
-        : new Result.Again(CustomKinds.SERVING_DELAY);
+        : new Result.Again(CustomKinds.SERVING_DELAY.plus(customKinds.batchPeriod()));
   }
 
   private Result pollGroup(String group, ControllerClient client) {

@@ -2,6 +2,8 @@ package io.binnacle.controllers.garbagecollector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.spi.controller.ApiResource;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -23,6 +25,21 @@ class CustomKindsTest {
                 "{metadata: {name: boats.example.com}, spec: {conversion: {strategy: %s}}}"
                     .formatted(strategy)))
         .map(CustomResourceDefinition::of);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, 0", "100, 100", "900, 800"})
+  void changesAreGatheredLongerAmongMoreCrds(int count, long millis) {
+    var kinds = new CustomKinds(List::of);
+    for (int i = 0; i < count; i++) {
+      String crd =
+          "{metadata: {name: c%d}, status: {conditions: [{type: Established, status: 'True'}]}}";
+      kinds.changed(
+          Optional.empty(),
+          Optional.of(CustomResourceDefinition.of(TestCluster.parse(crd.formatted(i)))));
+    }
+
+    assertThat(kinds.batchPeriod()).hasMillis(millis);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.binnacle.server.runtime;
 
+import io.binnacle.apimachinery.cache.BoundedCache;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apis.apiextensions.PluginConversion;
@@ -16,11 +17,19 @@ import java.util.Set;
 
 /// Describes the served resources for plugins.
 public final class ApiResources {
+  /// Controllers ask in each reconciliation, and a cluster can have thousands of CRDs.
+  private static final BoundedCache<ResourceCatalog, List<ApiResource>> DESCRIBED =
+      BoundedCache.whileKeyReferenced();
+
   private ApiResources() {}
 
   /// Returns each resource whose objects can be listed and watched, in the version that clients
   /// prefer. A hidden one follows only if clients know neither its name nor its kind.
   public static List<ApiResource> of(ResourceCatalog current) {
+    return DESCRIBED.getWithoutWaiting(current, () -> describeAll(current));
+  }
+
+  private static List<ApiResource> describeAll(ResourceCatalog current) {
     Map<String, ApiResource> resources = new LinkedHashMap<>();
     Set<String> kinds = new HashSet<>();
     for (ServedResource served : storedByPreference(current.enabled())) {

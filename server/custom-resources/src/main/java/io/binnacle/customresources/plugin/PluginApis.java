@@ -153,7 +153,9 @@ public final class PluginApis implements ServedCrds.Plugins {
         all.addAll(resource.versions());
       }
     }
-    all.sort(Comparator.comparing(PluginApis::address, ServedCrds.DISCOVERY_ORDER));
+    if (all.size() > ofCrds.size()) {
+      all.sort(Comparator.comparing(PluginApis::address, ServedCrds.DISCOVERY_ORDER));
+    }
     if (!all.equals(served)) {
       served = all;
       engine.catalog().replaceCustomResources(all);
