@@ -1,5 +1,7 @@
 package io.binnacle.cli.jvm;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.client.ApiResponse;
 import io.binnacle.cli.client.ClientException;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The requests of a [TrainingRun] that stand for a cluster's daily work: those of kubelets, Helm,
-/// informers and policies. They are the paths that the benchmark `sweep` times.
+/// informers, policies and the dashboard. They are the paths that the benchmark `sweep` times.
 final class AotTrainingWorkloads {
   private static final String CORE = "/api/v1/namespaces/default/";
   private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1/";
@@ -20,6 +22,8 @@ final class AotTrainingWorkloads {
       'template': {'metadata': {'labels': {'app': 'daily'}}, 'spec': {%s
         'topologySpreadConstraints': [{'maxSkew': 1, 'topologyKey': 'kubernetes.io/hostname',
           'whenUnsatisfiable': 'ScheduleAnyway', 'labelSelector': {}}],
+        'affinity': {'podAntiAffinity': {'preferredDuringSchedulingIgnoredDuringExecution': [
+          {'weight': 1, 'podAffinityTerm': {'topologyKey': 'kubernetes.io/hostname', 'labelSelector': {}}}]}},
         'containers': [{'name': 'web', 'image': 'web', 'resources': {'limits': {'cpu': '1m'}}}]}}
       """;
   private static final List<String> LIST_FORMATS =
@@ -29,6 +33,18 @@ final class AotTrainingWorkloads {
           "application/vnd.kubernetes.protobuf",
           "application/json;as=Table;v=v1;g=meta.k8s.io",
           "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io");
+
+  /// Its private key does not exist.
+  private static final String CSR =
+      """
+      -----BEGIN CERTIFICATE REQUEST-----
+      MIHNMHUCAQAwEzERMA8GA1UEAwwIdHJhaW5pbmcwWTATBgcqhkjOPQIBBggqhkjO
+      PQMBBwNCAAQ5bS6Am6wESoSfc/7VImuW7sHbmIKPi/kt5TmfPNJTCz0zAeb4n9Js
+      orH4b/u8j/XhcYloPEfUjxChTXnGdT3foAAwCgYIKoZIzj0EAwIDSAAwRQIgHtC1
+      yi8zsKtMJ/SRwrWDZ/aIFacDyvtCs8TDL0u/7agCIQCUY7yYyRRcc7pJE2udfild
+      eWo3PCJFtJGEi6hTdrbGEg==
+      -----END CERTIFICATE REQUEST-----
+      """;
 
   /// Enough for a response to be compressed.
   private static final int RELEASE_BYTES = 200_000;
@@ -42,6 +58,7 @@ final class AotTrainingWorkloads {
   void send(int rounds) throws ClientException, IOException {
     createPolicies();
     createWorkloads();
+    requestCertificate();
     for (int i = 0; i < rounds; i += 10) {
       actAsKubelet("daily-" + i);
       actAsHelm("daily-" + i);
@@ -55,6 +72,36 @@ final class AotTrainingWorkloads {
         "application/json");
     read("/openapi/v2", "application/com.github.proto-openapi.spec.v2@v1.0+protobuf");
     read("/metrics", "text/plain");
+    read(CORE + "pods/statefulsets-0/log", "*/*");
+    openDashboard();
+    client.delete(
+        "/apis/apps/v1/namespaces/default/statefulsets/statefulsets?propagationPolicy=Foreground");
+  }
+
+  private void requestCertificate() throws ClientException {
+    String requests = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
+    create(
+        requests,
+        "daily",
+        "{'signerName': 'kubernetes.io/kube-apiserver-client', 'usages': ['client auth'], 'request': '%s'}"
+            .formatted(Base64.getEncoder().encodeToString(CSR.getBytes(StandardCharsets.UTF_8))));
+    send(
+        "PATCH",
+        requests + "/daily/approval",
+        "application/merge-patch+json",
+        "{'status': {'conditions': [{'type': 'Approved', 'status': 'True'}]}}");
+  }
+
+  private void openDashboard() throws ClientException {
+    String workload = "?resource=deployments.apps&namespace=default&name=web-0";
+    for (String view :
+        List.of("problems", "search?text=web", "graph" + workload, "pods" + workload)) {
+      client.get("/binnacle/ui/api/" + view);
+    }
+    client.get(CORE + "pods?binnacleView=list");
+    for (String view : List.of("details", "history")) {
+      client.get("/apis/apps/v1/namespaces/default/deployments/web-0?binnacleView=" + view);
+    }
   }
 
   private void createPolicies() throws ClientException {
@@ -93,7 +140,7 @@ final class AotTrainingWorkloads {
         "{'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}");
   }
 
-  private void actAsKubelet(String node) throws ClientException {
+  private void actAsKubelet(String node) throws ClientException, IOException {
     // The next request needs a new connection.
     client.close();
     create("/api/v1/nodes", node, "{'unschedulable': true}");
@@ -109,6 +156,7 @@ final class AotTrainingWorkloads {
         "/apis/authorization.k8s.io/v1/subjectaccessreviews",
         "{'spec': {'user': 'a', 'resourceAttributes': {'namespace': 'default', 'verb': 'get', 'resource': 'pods'}}}");
     client.get("/readyz");
+    read(CORE + "secrets", Map.of("Impersonate-User", "a"));
     client.delete("/api/v1/nodes/" + node);
   }
 
@@ -127,7 +175,10 @@ final class AotTrainingWorkloads {
   }
 
   private void read(String path, String format) throws ClientException, IOException {
-    Map<String, String> headers = Map.of("Accept", format, "Accept-Encoding", "gzip");
+    read(path, Map.of("Accept", format, "Accept-Encoding", "gzip"));
+  }
+
+  private void read(String path, Map<String, String> headers) throws ClientException, IOException {
     try (InputStream body = client.exchange("GET", path, headers, new byte[0]).body()) {
       body.transferTo(OutputStream.nullOutputStream());
     }

@@ -1,5 +1,8 @@
 package io.binnacle.cli.jvm;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.spi.SpiException;
@@ -29,19 +32,22 @@ public final class TrainingRun {
   /// @param data a directory for the server's data, which is created
   public static void run(AotTraining training, Path data, int rounds) throws Exception {
     Thread.ofPlatform().daemon().start(TrainingRun::haltAfterLimit);
-    Thread.ofPlatform()
-        .daemon()
-        .start(() -> sendRequestsAndExit(data.resolve("admin.kubeconfig"), rounds));
+    // Few tests use the etcd API, and all would wait for its classes.
+    Optional<AotTrainingEtcd> etcd =
+        training == AotTraining.DURABLE ? Optional.of(new AotTrainingEtcd()) : Optional.empty();
+    Thread.ofPlatform().daemon().start(() -> sendRequestsAndExit(data, etcd, rounds));
     // The user's plugins shall not run here: a controller may change things outside the cluster.
     Path plugins = Files.createDirectories(data.resolveSibling("no-plugins"));
-    Launcher.main(
-        new String[] {
-          "dev",
-          "--secure-port=0",
-          "--data-dir=" + data,
-          "--plugins-dir=" + plugins,
-          training.serverFlag()
-        });
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "dev",
+                "--secure-port=0",
+                "--data-dir=" + data,
+                "--plugins-dir=" + plugins,
+                training.serverFlag()));
+    etcd.map(AotTrainingEtcd::serverFlag).ifPresent(command::add);
+    Launcher.main(command.toArray(String[]::new));
   }
 
   private static void haltAfterLimit() {
@@ -56,7 +62,8 @@ public final class TrainingRun {
 
   /// Sends requests as soon as the server's kubeconfig exists, and then stops the server as a
   /// signal would.
-  private static void sendRequestsAndExit(Path kubeconfig, int rounds) {
+  private static void sendRequestsAndExit(Path data, Optional<AotTrainingEtcd> etcd, int rounds) {
+    Path kubeconfig = data.resolve("admin.kubeconfig");
     try {
       while (Files.notExists(kubeconfig)) {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -64,6 +71,9 @@ public final class TrainingRun {
       try (ApiClient client = ApiClient.of(kubeconfig)) {
         AotTrainingRequests.send(client, rounds);
         new AotTrainingWorkloads(client).send(rounds);
+      }
+      if (etcd.isPresent()) {
+        etcd.get().send(data, rounds);
       }
     } catch (SpiException | IOException | InterruptedException | RuntimeException e) {
       System.err.println("the training requests failed: " + e);
