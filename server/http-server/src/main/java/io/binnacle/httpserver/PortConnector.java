@@ -1,5 +1,6 @@
 package io.binnacle.httpserver;
 
+import org.eclipse.jetty.util.VirtualThreads;
 import io.binnacle.threads.AcceptLoop;
 import io.binnacle.threads.ContextValue;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class PortConnector extends AbstractConnector {
   PortConnector(SharedJetty jetty, ServletAdapter adapter, ConnectionFactory... protocols) {
     super(
         jetty.server(),
-        threadPerTask(),
+        new ThreadPerTask(ContextValue.withCurrentContext(HttpServer.requestThreads())),
         /* scheduler= */ null,
         new LargeBufferPool(jetty.server().getByteBufferPool()),
         /* acceptors= */ 0,
@@ -54,9 +55,18 @@ final class PortConnector extends AbstractConnector {
   }
 
   /// The selectors that submit most tasks belong to no server, so threads cannot inherit from them.
-  private static Executor threadPerTask() {
-    ThreadFactory threads = ContextValue.withCurrentContext(HttpServer.requestThreads());
-    return task -> threads.newThread(task).start();
+  private record ThreadPerTask(ThreadFactory threads)
+      implements Executor, VirtualThreads.Configurable {
+    @Override
+    public void execute(Runnable task) {
+      threads.newThread(task).start();
+    }
+
+    /// Without this, Jetty starts a platform thread for each stream that a client cancels.
+    @Override
+    public Executor getVirtualThreadsExecutor() {
+      return this;
+    }
   }
 
   /// Adds a check that runs periodically while the port has connections.

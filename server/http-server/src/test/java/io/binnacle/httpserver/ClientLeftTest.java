@@ -4,6 +4,8 @@ import static io.binnacle.httpserver.ServedFixture.send;
 import static io.binnacle.httpserver.ServedFixture.through;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import java.nio.file.Path;
@@ -60,6 +62,22 @@ final class ClientLeftTest {
       assertThat(HAS_LEFT.take()).isFalse();
     }
     assertThat(HAS_LEFT.take()).isTrue();
+  }
+
+  @Test
+  void cancelingAStreamStartsNoPlatformThread() throws Exception {
+    int streams = 40;
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long before = threads.getTotalStartedThreadCount();
+    try (Http2Socket socket = new Http2Socket(served.socket())) {
+      for (int stream = 1; stream < 2 * streams; stream += 2) {
+        socket.get(stream, "/wait");
+        assertThat(HAS_LEFT.take()).isFalse();
+        socket.cancel(stream);
+        assertThat(HAS_LEFT.take()).isTrue();
+      }
+    }
+    assertThat(threads.getTotalStartedThreadCount() - before).isLessThan(streams);
   }
 
   @Test
