@@ -1,5 +1,6 @@
 package io.binnacle.cli.explore;
 
+import io.binnacle.process.ExitStatus;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.TerminalText;
 import io.binnacle.cli.error.CommandErrors;
@@ -41,7 +42,6 @@ import java.util.function.Supplier;
 /// Tests an operator with faults.
 public final class ExploreCommand {
   private static final int FINDINGS = 1;
-  private static final int INCOMPLETE = 3;
   private static final int SIGNALED = 128;
 
   /// A run mostly waits.
@@ -115,7 +115,7 @@ public final class ExploreCommand {
     }
     if (options.isStrict() && !report.isComplete()) {
       printProgress("the result is incomplete; to accept that, add --strict=false");
-      return INCOMPLETE;
+      return ExitStatus.UNCHECKED;
     }
     return 0;
   }
