@@ -51,6 +51,18 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Goes into binnacle-kits.zip, so it must be built first. -->
+      <groupId>io.binnacle</groupId>
+      <artifactId>engine-tck</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>test-support</artifactId>
     </dependency>
