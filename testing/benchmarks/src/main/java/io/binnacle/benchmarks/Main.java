@@ -1,5 +1,6 @@
 package io.binnacle.benchmarks;
 
+import io.binnacle.benchmarks.commands.CommandsBenchmark;
 import io.binnacle.benchmarks.failover.FailoverBenchmark;
 import io.binnacle.benchmarks.load.CapacityBenchmark;
 import io.binnacle.benchmarks.load.CompareBenchmark;
@@ -18,6 +19,7 @@ public final class Main {
 
         compare         Binnacle compared with upstream Kubernetes: startup, requests and controllers
         sweep           CPU time of many everyday tasks, compared with upstream, worst first
+        commands        the time of whole commands, compared with etcd's tools, slowest first
         scale           one server with 5,000 nodes and 150,000 pods
         load            CPU time for each type of request
         memory          heap per stored byte
@@ -37,6 +39,7 @@ public final class Main {
     switch (arguments.length == 0 ? "" : arguments[0]) {
       case "compare" -> CompareBenchmark.main(options);
       case "sweep" -> SweepBenchmark.main(options);
+      case "commands" -> CommandsBenchmark.main(options);
       case "scale" -> ScaleBenchmark.main(options);
       case "load" -> LoadBenchmark.main(options);
       case "memory" -> MemoryBenchmark.main(options);

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// Creates numbered ConfigMaps, and checks what the server returns for them. The contents follow
 /// from the number, so the benchmark need not keep them.
-final class GeneratedConfigMaps {
+public final class GeneratedConfigMaps {
   /// The approximate size of a stored ConfigMap with its metadata.
-  static final int OBJECT_BYTES = 5_000;
+  public static final int OBJECT_BYTES = 5_000;
 
   static final int PAGE_OBJECTS = 500;
 
@@ -34,7 +34,7 @@ final class GeneratedConfigMaps {
   /// Creates ConfigMaps until there are `count`, or the server accepts no more.
   ///
   /// @return the reason if it stopped early
-  Optional<String> create(ApiClient client, int count, Deadline deadline)
+  public Optional<String> create(ApiClient client, int count, Deadline deadline)
       throws InterruptedException {
     BulkRequests requests = new BulkRequests(client, deadline);
     requests.forEach(
@@ -43,11 +43,12 @@ final class GeneratedConfigMaps {
             requests.create(
                 "/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + namespace(i) + "\"}}"));
     AtomicReference<Optional<String>> rejection = new AtomicReference<>(Optional.empty());
+    BitSet existing = created();
     requests.forEach(
         count,
         WRITERS,
         number -> {
-          if (rejection.get().isEmpty()) {
+          if (rejection.get().isEmpty() && !existing.get(number)) {
             create(client, number).ifPresent(reason -> rejection.set(Optional.of(reason)));
           }
         });

@@ -30,7 +30,7 @@ public final class ProcessUsage {
   private ProcessUsage() {}
 
   /// Returns the user and system CPU time of a process since its start, in milliseconds.
-  static double cpuMillis(Process process) {
+  public static double cpuMillis(Process process) {
     return cpuMillis(process.toHandle());
   }
 

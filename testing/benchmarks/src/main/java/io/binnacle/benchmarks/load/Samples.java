@@ -7,12 +7,12 @@ import java.util.List;
 /// One or more measurements of the same thing.
 ///
 /// @param values ascending
-record Samples(List<Double> values) {
-  Samples {
+public record Samples(List<Double> values) {
+  public Samples {
     values = values.stream().sorted().toList();
   }
 
-  double median() {
+  public double median() {
     return values.get(values.size() / 2);
   }
 

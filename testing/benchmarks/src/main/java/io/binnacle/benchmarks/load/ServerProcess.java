@@ -76,7 +76,7 @@ public final class ServerProcess implements ControlPlane {
   /// Starts `server` with a new cluster.
   ///
   /// @param program the command `binnacle`
-  public static ControlPlane startServer(List<String> program, List<String> flags)
+  public static ServerProcess startServer(List<String> program, List<String> flags)
       throws IOException {
     List<String> arguments =
         new ArrayList<>(
@@ -242,8 +242,12 @@ public final class ServerProcess implements ControlPlane {
     }
   }
 
+  public Path dataDirectory() {
+    return directory.resolve("data");
+  }
+
   private Path kubeconfig() {
-    return directory.resolve("data").resolve("admin.kubeconfig");
+    return dataDirectory().resolve("admin.kubeconfig");
   }
 
   @Override
