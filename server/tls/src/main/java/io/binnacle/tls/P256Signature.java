@@ -22,7 +22,7 @@ import org.bouncycastle.crypto.signers.ECDSASigner;
 /// Connects Bouncy Castle's ECDSA with SHA-256 to the JDK's keys. Not thread-safe.
 final class P256Signature extends SignatureSpi {
   /// Shared, because its base point keeps the precomputed multiples.
-  private static final ECDomainParameters CURVE =
+  static final ECDomainParameters CURVE =
       new ECDomainParameters(CustomNamedCurves.getByName("P-256"));
 
   private final DSADigestSigner signer = new DSADigestSigner(new ECDSASigner(), new SHA256Digest());

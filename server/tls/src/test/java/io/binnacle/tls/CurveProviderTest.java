@@ -3,6 +3,8 @@ package io.binnacle.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.security.InvalidAlgorithmParameterException;
+import java.security.spec.ECGenParameterSpec;
 import java.math.BigInteger;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -89,8 +91,24 @@ class CurveProviderTest {
     assertThatThrownBy(() -> agree(OURS, ours, one)).isInstanceOf(InvalidKeyException.class);
   }
 
+  @RepeatedTest(10)
+  void generatedKeysAreLikeThoseOfTheJdk() throws Exception {
+    KeyPair theirs = curveKeys(256);
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", OURS);
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    KeyPair ours = generator.generateKeyPair();
+
+    assertThat(verifies(JDK, ours, sign(JDK, ours))).isTrue();
+    assertThat(ours.getPublic()).isNotEqualTo(generator.generateKeyPair().getPublic());
+    assertThat(ours.getPrivate().getEncoded()).hasSameSizeAs(theirs.getPrivate().getEncoded());
+    assertThat(ours.getPublic().getEncoded()).hasSameSizeAs(theirs.getPublic().getEncoded());
+  }
+
   @Test
   void otherCurvesAreLeftToTheJdk() throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", OURS);
+    assertThatThrownBy(() -> generator.initialize(new ECGenParameterSpec("secp384r1")))
+        .isInstanceOf(InvalidAlgorithmParameterException.class);
     assertThat(OURS.getService("Signature", ECDSA).supportsParameter(curveKeys(384).getPublic()))
         .isFalse();
     assertThat(
