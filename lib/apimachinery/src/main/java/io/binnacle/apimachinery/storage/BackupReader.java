@@ -26,14 +26,18 @@ public final class BackupReader implements SnapshotSource {
   /// The maximum length of a key or value. Only a damaged file has a greater one.
   private static final int MAX_LENGTH = 64 << 20;
 
+  /// A damaged length must not fill the heap, so a longer value is allocated as it arrives.
+  private static final int MAX_PREALLOCATED_LENGTH = 4 << 20;
+
   private final MessageDigest digest = Sha256.newDigest();
   private final DataInputStream data;
   private final SnapshotHeader header;
   private int entriesRead;
   private boolean isVerified;
 
-  private BackupReader(InputStream in) throws IOException {
-    data = new DataInputStream(new DigestInputStream(in, digest));
+  private BackupReader(InputStream in, boolean verifiesChecksum) throws IOException {
+    isVerified = !verifiesChecksum;
+    data = new DataInputStream(verifiesChecksum ? new DigestInputStream(in, digest) : in);
     if (data.readLong() != BackupWriter.MAGIC) {
       throw new IOException("it does not start with the header of a backup");
     }
@@ -50,8 +54,19 @@ public final class BackupReader implements SnapshotSource {
   ///
   /// @param in should be buffered; is neither closed nor read beyond the backup
   public static BackupReader open(InputStream in) throws StorageException {
+    return open(in, /* verifiesChecksum= */ true);
+  }
+
+  /// As [#open(InputStream)], for a stream that detects damage itself. The checksum at the end is
+  /// neither computed nor read.
+  public static BackupReader openProtected(InputStream in) throws StorageException {
+    return open(in, /* verifiesChecksum= */ false);
+  }
+
+  private static BackupReader open(InputStream in, boolean verifiesChecksum)
+      throws StorageException {
     try {
-      return new BackupReader(in);
+      return new BackupReader(in, verifiesChecksum);
     } catch (IOException e) {
       throw damaged(e);
     }
@@ -106,6 +121,11 @@ public final class BackupReader implements SnapshotSource {
     int length = data.readInt();
     if (length < 0 || length > MAX_LENGTH) {
       throw new IOException("invalid length " + length);
+    }
+    if (length <= MAX_PREALLOCATED_LENGTH) {
+      byte[] bytes = new byte[length];
+      data.readFully(bytes);
+      return Bytes.wrap(bytes);
     }
     byte[] bytes = data.readNBytes(length);
     if (bytes.length < length) {

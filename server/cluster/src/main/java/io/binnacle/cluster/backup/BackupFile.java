@@ -2,7 +2,6 @@ package io.binnacle.cluster.backup;
 
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.ReadAccess;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,7 +31,7 @@ public final class BackupFile {
 
   /// Opens a backup file.
   public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
-    InputStream in = new BufferedInputStream(Files.newInputStream(file), BackupOutput.CHUNK_BYTES);
+    InputStream in = Files.newInputStream(file);
     try {
       return new BackupInput(in, key);
     } catch (IOException e) {

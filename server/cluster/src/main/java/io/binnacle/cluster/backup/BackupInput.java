@@ -13,7 +13,7 @@ import java.util.Optional;
 /// stream ends only if the backup is complete. Confined to one thread.
 ///
 /// All failures are thrown as [IOException]; [BackupException#of] distinguishes a damaged backup
-/// from a disk that cannot be read.
+/// from a disk that cannot be read. Every later read throws the same failure.
 public final class BackupInput extends InputStream {
   private static final int FRAMES_OF_SMALL_BACKUP = 8;
 
@@ -22,7 +22,10 @@ public final class BackupInput extends InputStream {
   private final FrameSeal seal;
   private final Optional<RecoveryFiles> recoveryFiles;
   private final MessageDigest checksum = Sha256.newDigest();
-  private byte[] chunk = new byte[0];
+  private final byte[] sealed = new byte[BackupOutput.MAX_SEALED_BYTES];
+  private final byte[] chunk = new byte[BackupOutput.MAX_SEALED_BYTES];
+  private Optional<IOException> failure = Optional.empty();
+  private int chunkLength;
   private int position;
   private long index;
   private long length;
@@ -98,7 +101,7 @@ public final class BackupInput extends InputStream {
   /// Reads and verifies the rest of the backup.
   public void verifyRest() throws IOException {
     while (hasMore()) {
-      position = chunk.length;
+      position = chunkLength;
     }
   }
 
@@ -115,71 +118,78 @@ public final class BackupInput extends InputStream {
     if (!hasMore()) {
       return -1;
     }
-    int available = Math.min(count, chunk.length - position);
+    int available = Math.min(count, chunkLength - position);
     System.arraycopy(chunk, position, bytes, from, available);
     position += available;
     return available;
   }
 
   private boolean hasMore() throws IOException {
-    while (position == chunk.length) {
+    while (position == chunkLength) {
       if (revision >= 0) {
         return false;
       }
-      readFrame();
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
+      try {
+        readFrame();
+      } catch (IOException e) {
+        failure = Optional.of(e);
+        throw e;
+      }
     }
     return true;
   }
 
   private void readFrame() throws IOException {
     String name = "chunk " + index;
-    byte[] frameHeader = in.readNBytes(1 + Integer.BYTES);
+    byte[] frameHeader = in.readNBytes(BackupOutput.FRAME_HEADER_BYTES);
     if (frameHeader.length == 0) {
       throw BackupException.damaged("it ends before its last chunk: the file is truncated");
     }
-    byte[] sealed = readSealed(name, frameHeader);
+    int sealedLength = readSealed(name, frameHeader);
     int kind = frameHeader[0];
-    byte[] content =
-        seal.open(index, kind, sealed)
+    int contentLength =
+        seal.open(index, kind, sealed, sealedLength, chunk)
             .orElseThrow(() -> BackupException.damaged(name + " is damaged"));
     if (++index == FRAMES_OF_SMALL_BACKUP) {
       CipherWarmUp.start();
     }
     if (kind == BackupOutput.DATA_FRAME) {
-      chunk = content;
+      chunkLength = contentLength;
       position = 0;
-      length += content.length;
+      length += contentLength;
     } else {
-      verifyEnd(content);
+      verifyEnd(ByteBuffer.wrap(chunk, 0, contentLength));
     }
   }
 
-  private byte[] readSealed(String name, byte[] frameHeader) throws IOException {
-    if (frameHeader.length < 1 + Integer.BYTES) {
+  /// Returns the number of bytes that were read into [#sealed].
+  private int readSealed(String name, byte[] frameHeader) throws IOException {
+    if (frameHeader.length < BackupOutput.FRAME_HEADER_BYTES) {
       throw cutOff(name);
     }
     int size = ByteBuffer.wrap(frameHeader).getInt(1);
     boolean isKnownKind =
         frameHeader[0] == BackupOutput.DATA_FRAME || frameHeader[0] == BackupOutput.END_FRAME;
-    if (!isKnownKind || size < 0 || size > BackupOutput.CHUNK_BYTES + FrameSeal.OVERHEAD) {
+    if (!isKnownKind || size < 0 || size > sealed.length) {
       throw BackupException.damaged(name + " is damaged");
     }
-    byte[] sealed = new byte[size];
     if (in.readNBytes(sealed, 0, size) < size) {
       throw cutOff(name);
     }
-    return sealed;
+    return size;
   }
 
   private static IOException cutOff(String name) {
     return BackupException.damaged("it ends within " + name + ": the file is truncated");
   }
 
-  private void verifyEnd(byte[] content) throws IOException {
-    if (content.length != BackupOutput.END_BYTES) {
+  private void verifyEnd(ByteBuffer numbers) throws IOException {
+    if (numbers.remaining() != BackupOutput.END_BYTES) {
       throw BackupException.damaged("its end is damaged");
     }
-    ByteBuffer numbers = ByteBuffer.wrap(content);
     long endRevision = numbers.getLong();
     if (numbers.getLong() != length) {
       throw BackupException.damaged("its length differs from the one in its last frame");

@@ -16,12 +16,15 @@ public final class BackupOutput extends OutputStream {
   static final int DATA_FRAME = 0;
   static final int END_FRAME = 1;
   static final int CHUNK_BYTES = 256 << 10;
+  static final int FRAME_HEADER_BYTES = 1 + Integer.BYTES;
+  static final int MAX_SEALED_BYTES = CHUNK_BYTES + FrameSeal.OVERHEAD;
   static final int END_BYTES = 2 * Long.BYTES;
 
   private final OutputStream out;
   private final FrameSeal seal;
   private final MessageDigest checksum = Sha256.newDigest();
   private final byte[] chunk = new byte[CHUNK_BYTES];
+  private final ByteBuffer frame = ByteBuffer.allocate(FRAME_HEADER_BYTES + MAX_SEALED_BYTES);
   private int chunkLength;
   private long index;
   private long dataLength;
@@ -111,9 +114,9 @@ public final class BackupOutput extends OutputStream {
   }
 
   private void writeFrame(int kind, byte[] content, int count) throws IOException {
-    byte[] sealed = seal.seal(index++, kind, content, count);
-    out.write(
-        ByteBuffer.allocate(1 + Integer.BYTES).put((byte) kind).putInt(sealed.length).array());
-    out.write(sealed);
+    seal.seal(index++, kind, content, count, frame.position(FRAME_HEADER_BYTES));
+    int end = frame.position();
+    frame.rewind().put((byte) kind).putInt(end - FRAME_HEADER_BYTES);
+    out.write(frame.array(), 0, end);
   }
 }

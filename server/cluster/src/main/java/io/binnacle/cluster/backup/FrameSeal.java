@@ -1,10 +1,9 @@
 package io.binnacle.cluster.backup;
 
+import java.util.OptionalInt;
 import io.binnacle.spi.value.Bytes;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
-import java.util.Optional;
 import java.util.zip.CRC32C;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -17,10 +16,13 @@ sealed interface FrameSeal {
   /// The maximum number of bytes that sealing adds.
   int OVERHEAD = 16;
 
-  byte[] seal(long index, int kind, byte[] content, int length);
+  /// Seals the start of `content`, and appends it to the heap buffer `sealed`.
+  void seal(long index, int kind, byte[] content, int length, ByteBuffer sealed);
 
-  /// Returns the content of a frame; empty if it was not sealed at this position of this backup.
-  Optional<byte[]> open(long index, int kind, byte[] sealed);
+  /// Opens the start of `sealed` into `content`, which must be as long.
+  ///
+  /// @return the length of the content; empty if it was not sealed at this position of this backup
+  OptionalInt open(long index, int kind, byte[] sealed, int length, byte[] content);
 
   /// Returns the additional data that is sealed with the content: the header's digest, and the
   /// number and kind of the frame.
@@ -35,21 +37,18 @@ sealed interface FrameSeal {
   /// A checksum, which detects accidental damage.
   record Plain(Bytes headerDigest) implements FrameSeal {
     @Override
-    public byte[] seal(long index, int kind, byte[] content, int length) {
-      return ByteBuffer.allocate(length + Integer.BYTES)
-          .put(content, 0, length)
-          .putInt(sum(index, kind, content, length))
-          .array();
+    public void seal(long index, int kind, byte[] content, int length, ByteBuffer sealed) {
+      sealed.put(content, 0, length).putInt(sum(index, kind, content, length));
     }
 
     @Override
-    public Optional<byte[]> open(long index, int kind, byte[] sealed) {
-      int length = sealed.length - Integer.BYTES;
-      if (length < 0
-          || ByteBuffer.wrap(sealed).getInt(length) != sum(index, kind, sealed, length)) {
-        return Optional.empty();
+    public OptionalInt open(long index, int kind, byte[] sealed, int length, byte[] content) {
+      int end = length - Integer.BYTES;
+      if (end < 0 || ByteBuffer.wrap(sealed).getInt(end) != sum(index, kind, sealed, end)) {
+        return OptionalInt.empty();
       }
-      return Optional.of(Arrays.copyOf(sealed, length));
+      System.arraycopy(sealed, 0, content, 0, end);
+      return OptionalInt.of(end);
     }
 
     private int sum(long index, int kind, byte[] content, int length) {
@@ -67,20 +66,24 @@ sealed interface FrameSeal {
     private static final int NONCE_BYTES = 12;
 
     @Override
-    public byte[] seal(long index, int kind, byte[] content, int length) {
+    public void seal(long index, int kind, byte[] content, int length, ByteBuffer sealed) {
       try {
-        return cipher(Cipher.ENCRYPT_MODE, index, kind).doFinal(content, 0, length);
+        int start = sealed.arrayOffset() + sealed.position();
+        Cipher cipher = cipher(Cipher.ENCRYPT_MODE, index, kind);
+        int written = cipher.doFinal(content, 0, length, sealed.array(), start);
+        sealed.position(sealed.position() + written);
       } catch (GeneralSecurityException e) {
         throw unavailable(e);
       }
     }
 
     @Override
-    public Optional<byte[]> open(long index, int kind, byte[] sealed) {
+    public OptionalInt open(long index, int kind, byte[] sealed, int length, byte[] content) {
       try {
-        return Optional.of(cipher(Cipher.DECRYPT_MODE, index, kind).doFinal(sealed));
+        return OptionalInt.of(
+            cipher(Cipher.DECRYPT_MODE, index, kind).doFinal(sealed, 0, length, content));
       } catch (AEADBadTagException e) {
-        return Optional.empty();
+        return OptionalInt.empty();
       } catch (GeneralSecurityException e) {
         throw unavailable(e);
       }

@@ -121,6 +121,17 @@ class BackupFormTest {
     }
   }
 
+  @Test
+  void aFailureIsRepeatedForTheNextReader() throws IOException {
+    byte[] backup = backup(content(SMALL), Optional.empty());
+    backup[backup.length - 1] ^= 1;
+
+    try (BackupInput in = open(backup, Optional.empty())) {
+      assertThatThrownBy(in::readAllBytes).hasMessageContaining("its checksum is wrong");
+      assertThatThrownBy(in::verifyRest).hasMessageContaining("its checksum is wrong");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void everyFlippedBitIsFound(boolean encrypted) throws IOException {

@@ -1,5 +1,6 @@
 package io.binnacle.cli.command.data;
 
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
@@ -55,16 +56,30 @@ final class BackupKeysCheck {
     this.configuration = configuration;
   }
 
-  static Result of(VerifiedBackup backup, Optional<Path> pki, Configuration configuration)
-      throws SpiException {
-    try (BackupInput in = BackupFile.open(backup.file(), backup.key())) {
-      return new BackupKeysCheck(backup.recoveryFiles(), pki, configuration).run(in);
+  record CheckedBackup(VerifiedBackup backup, Result keys) {}
+
+  /// Verifies a backup file and checks its keys, in one pass.
+  ///
+  /// @param includesKeys whether the backup's own keys count, and are part of the result
+  static CheckedBackup verify(
+      Path file,
+      Optional<BackupKey> key,
+      boolean includesKeys,
+      Optional<Path> pki,
+      Configuration configuration)
+      throws BackupException {
+    try (BackupInput in = BackupFile.open(file, key)) {
+      Optional<RecoveryFiles> files = in.recoveryFiles().filter(_ -> includesKeys);
+      Result keys = new BackupKeysCheck(files, pki, configuration).run(in);
+      in.verifyRest();
+      return new CheckedBackup(
+          new VerifiedBackup(file, key, in.header(), in.revision(), files), keys);
     } catch (IOException e) {
-      throw BackupException.of(backup.file().toString(), e);
+      throw BackupException.of(file.toString(), e);
     }
   }
 
-  /// Reads the snapshot, to its end if it has the usual format.
+  /// Reads the objects of the snapshot, if it has the usual format. The caller verifies the rest.
   Result run(InputStream snapshot) {
     try (OfflineEncryption encryption = openEncryption()) {
       Optional<SnapshotNeeds> needs = SnapshotNeeds.read(snapshot, encryption.values());

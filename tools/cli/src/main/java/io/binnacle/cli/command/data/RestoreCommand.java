@@ -36,17 +36,22 @@ public final class RestoreCommand {
     Arguments arguments = call.arguments();
     RevisionBump revisionBump = RevisionBump.of(call);
     boolean includesKeys = arguments.isTrue(IncludeKeysFlag.FLAG);
-    VerifiedBackup whole =
-        VerifiedBackup.read(arguments.path(BackupCommand.FILE), BackupKeyFlag.readKey(arguments));
-    VerifiedBackup backup = includesKeys ? whole : whole.withoutRecoveryFiles();
+    Path path = configuration.dataDirectory();
+    BackupKeysCheck.CheckedBackup checked =
+        BackupKeysCheck.verify(
+            arguments.path(BackupCommand.FILE),
+            BackupKeyFlag.readKey(arguments),
+            includesKeys,
+            Optional.of(path.resolve(RecoveryFiles.PKI)),
+            configuration);
+    VerifiedBackup backup = checked.backup();
     long bump = revisionBump.amountFor(backup.revision());
     ExtensionChoice store = store(configuration, backup);
-    Path path = configuration.dataDirectory();
     List<String> warnings = new ArrayList<>();
     try (PluginRegistry plugins = call.loadPlugins()) {
       // Checked before anything is written, and again once the directory is locked.
       requireNoStore(configuration, path);
-      checkKeys(backup, path, call);
+      checkKeys(backup, checked.keys(), path, call);
       try (DataDirectory directory =
           DataDirectory.open(path, configuration.sourceOf(Setting.DATA_DIR))) {
         requireNoStore(configuration, path);
@@ -95,11 +100,10 @@ public final class RestoreCommand {
 
   /// Fails if the restored cluster would lack keys. If there are none yet, they may be copied after
   /// the restore: a server never replaces them by itself.
-  private static void checkKeys(VerifiedBackup backup, Path data, CommandCall call)
+  private static void checkKeys(
+      VerifiedBackup backup, BackupKeysCheck.Result keys, Path data, CommandCall call)
       throws SpiException {
     Path pki = data.resolve(RecoveryFiles.PKI);
-    BackupKeysCheck.Result keys =
-        BackupKeysCheck.of(backup, Optional.of(pki), call.configuration());
     if (backup.recoveryFiles().isPresent() || Files.exists(pki)) {
       AllowIncompleteFlag.enforce(
           call,

@@ -34,11 +34,16 @@ record SnapshotNeeds(List<String> caHashes, Map<Key, Long> undecryptable) {
   record Key(String description, boolean isInKms) {}
 
   /// Decrypts every object. Returns nothing for a store that has its own snapshot format.
+  ///
+  /// @param snapshot the content of a backup, which the caller verifies to its end
   static Optional<SnapshotNeeds> read(InputStream snapshot, ValueEncryption encryption) {
     SnapshotNeeds needs =
         new SnapshotNeeds(new ArrayList<>(), new TreeMap<>(Comparator.comparing(Key::description)));
     try {
-      BackupReader.readEntries(snapshot, entry -> needs.add(entry, encryption));
+      BackupReader reader = BackupReader.openProtected(snapshot);
+      while (reader.hasNext()) {
+        needs.add(reader.next().orElseThrow(), encryption);
+      }
       return Optional.of(needs);
     } catch (StorageException otherFormat) {
       return Optional.empty();

@@ -38,10 +38,6 @@ public record VerifiedBackup(
     }
   }
 
-  VerifiedBackup withoutRecoveryFiles() {
-    return new VerifiedBackup(file, key, header, revision, Optional.empty());
-  }
-
   /// Returns the end of a summary line, which says how a backup is protected and what it has.
   static String describeContent(Optional<BackupKey> key, Optional<RecoveryFiles> files) {
     return (key.isPresent() ? ", encrypted" : "") + (files.isPresent() ? ", includes the PKI" : "");

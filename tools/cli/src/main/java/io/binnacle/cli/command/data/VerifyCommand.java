@@ -48,9 +48,16 @@ public final class VerifyCommand {
         call.print(subject + ": good: " + summary);
         return ExitStatus.CLEAN;
       }
-      VerifiedBackup backup = VerifiedBackup.read(subject, BackupKeyFlag.readKey(call.arguments()));
+      BackupKeysCheck.CheckedBackup checked =
+          BackupKeysCheck.verify(
+              subject,
+              BackupKeyFlag.readKey(call.arguments()),
+              /* includesKeys= */ true,
+              pki,
+              call.configuration());
+      VerifiedBackup backup = checked.backup();
+      BackupKeysCheck.Result keys = checked.keys();
       String summary = verifyBackup(backup, call.configuration(), plugins);
-      BackupKeysCheck.Result keys = BackupKeysCheck.of(backup, pki, call.configuration());
       List<String> problems = new ArrayList<>(keys.problems());
       backup.recoveryFiles().map(BackupSettingsCheck::skippedFiles).ifPresent(problems::addAll);
       AllowIncompleteFlag.enforce(
