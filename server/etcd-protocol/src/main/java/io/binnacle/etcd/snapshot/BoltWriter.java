@@ -21,6 +21,9 @@ import java.util.function.Supplier;
 final class BoltWriter {
   private static final long FREELIST = 2;
 
+  /// A node takes more rows, and so more pages, while more than this part of it would be empty.
+  private static final int MAX_UNUSED_PART = 8;
+
   private final int pageSize;
 
   /// The nodes of all trees, in the order of their pages.
@@ -90,10 +93,11 @@ final class BoltWriter {
       int end = start;
       long length = PAGE_HEADER_BYTES;
       while (end < rows.size()) {
-        length += length(type, rows.get(end));
-        if (length > pageSize && end - start >= fewest && rows.size() - end >= fewest) {
+        long next = length(type, rows.get(end));
+        if (isFull(length, next) && end - start >= fewest && rows.size() - end >= fewest) {
           break;
         }
+        length += next;
         end++;
       }
       Node node = new Node(pages, type, rows.subList(start, end));
@@ -111,6 +115,13 @@ final class BoltWriter {
       }
       start = end;
     }
+  }
+
+  /// Whether a node of this length should end before the next row.
+  private boolean isFull(long length, long nextRow) {
+    long capacity = Math.ceilDiv(length, pageSize) * pageSize;
+    long unused = capacity - length;
+    return nextRow > unused && unused <= capacity / MAX_UNUSED_PART;
   }
 
   private int pageCount(Node node) {

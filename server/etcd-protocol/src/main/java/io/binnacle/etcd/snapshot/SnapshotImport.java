@@ -46,7 +46,7 @@ public final class SnapshotImport {
 
   /// @param etcd its keys become the clients'
   /// @param objects the API server's entries under their keys in the store, with etcd's leases
-  /// @param offload moves a value of the result out of the heap
+  /// @param offload moves a value out of the heap; those of `objects` stay where they are
   /// @throws SnapshotException naming a key that is too large for a store
   public static StoreState toStore(
       EtcdSnapshot etcd, List<Entry> objects, RandomGenerator random, UnaryOperator<Bytes> offload)
@@ -86,7 +86,7 @@ public final class SnapshotImport {
     for (Entry entry : etcd.entries()) {
       // In etcd too a key stays whose lease is unknown.
       Optional<LeaseRecord> lease = Optional.ofNullable(leases.get(entry.leaseId()));
-      add(StoreKeys.put(entry.key(), entry.value(), lease), entry);
+      add(offloaded(StoreKeys.put(entry.key(), entry.value(), lease)), entry);
     }
   }
 
@@ -125,7 +125,11 @@ public final class SnapshotImport {
   }
 
   private void addNew(Change.Put put) throws SnapshotException {
-    add(put, new Entry(put.key(), put.value(), etcd.revision(), etcd.revision(), 1, 0));
+    add(offloaded(put), new Entry(put.key(), put.value(), etcd.revision(), etcd.revision(), 1, 0));
+  }
+
+  private Change.Put offloaded(Change.Put put) {
+    return new Change.Put(put.key(), offload.apply(put.value()), put.leaseId());
   }
 
   /// @param original has the revisions
@@ -143,7 +147,7 @@ public final class SnapshotImport {
     entries.add(
         new Entry(
             put.key(),
-            offload.apply(put.value()),
+            put.value(),
             original.createRevision(),
             original.modRevision(),
             original.version(),

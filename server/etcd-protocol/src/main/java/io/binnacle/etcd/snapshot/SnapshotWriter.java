@@ -1,5 +1,6 @@
 package io.binnacle.etcd.snapshot;
 
+import java.io.BufferedOutputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.binnacle.apimachinery.hash.Sha256;
 import io.binnacle.etcd.message.MessageBuilder;
@@ -27,6 +28,7 @@ public final class SnapshotWriter {
   public static final String STORAGE_VERSION = "3.6.0";
 
   private static final int PAGE_SIZE = 4096;
+  private static final int BUFFER_BYTES = 256 << 10;
 
   private final BoltWriter file;
 
@@ -54,7 +56,10 @@ public final class SnapshotWriter {
   /// Writes the database and its checksum. Does not close `out`.
   public void writeTo(OutputStream out) throws IOException {
     MessageDigest checksum = Sha256.newDigest();
-    file.writeTo(new DigestOutputStream(out, checksum));
+    OutputStream pages =
+        new BufferedOutputStream(new DigestOutputStream(out, checksum), BUFFER_BYTES);
+    file.writeTo(pages);
+    pages.flush();
     out.write(checksum.digest());
     out.flush();
   }

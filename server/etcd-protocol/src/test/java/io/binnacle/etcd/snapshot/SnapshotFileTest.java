@@ -3,6 +3,8 @@ package io.binnacle.etcd.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.IntStream;
 import com.google.protobuf.ByteString;
 import io.binnacle.etcd.snapshot.BoltWriter.Row;
 import io.binnacle.spi.storage.Entry;
@@ -35,6 +37,22 @@ class SnapshotFileTest {
       assertThat(reader.hasChecksum()).isTrue();
       assertThat(reader.state()).isEqualTo(state);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2100, 4200, 5100, 8300})
+  void valuesThatFitPagesBadlyWasteLittleSpace(int valueBytes) throws Exception {
+    List<Entry> entries =
+        IntStream.range(1000, 1300)
+            .mapToObj(
+                i -> new Entry(Bytes.utf8("/" + i), Bytes.wrap(new byte[valueBytes]), i, i, 1, 0))
+            .toList();
+    EtcdSnapshot state = new EtcdSnapshot(2000, entries, Map.of(), EtcdSnapshot.Auth.NONE);
+
+    byte[] file = Snapshots.file(state, 4096);
+
+    assertThat(file.length).isLessThan(entries.size() * valueBytes * 5 / 4);
+    assertThat(Snapshots.read(file)).isEqualTo(state);
   }
 
   @Test

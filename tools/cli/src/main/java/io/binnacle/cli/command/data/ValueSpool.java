@@ -22,6 +22,9 @@ final class ValueSpool implements AutoCloseable {
   /// The keys need most of the heap.
   private static final int VALUES_PART_OF_HEAP = 16;
 
+  /// Beyond this, the file costs less than the garbage collector's copies.
+  private static final long MAX_HEAP_BYTES = 64 << 20;
+
   /// Moving a shorter value would save less than its description takes.
   private static final int MIN_LENGTH = 128;
 
@@ -32,7 +35,9 @@ final class ValueSpool implements AutoCloseable {
 
   /// @param directory gets the file, if one is needed
   ValueSpool(Path directory) {
-    this(directory, Runtime.getRuntime().maxMemory() / VALUES_PART_OF_HEAP);
+    this(
+        directory,
+        Math.min(MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory() / VALUES_PART_OF_HEAP));
   }
 
   /// @param heapBytes how much stays in the heap
