@@ -1,5 +1,6 @@
 package io.binnacle.cli.commandline;
 
+import java.util.function.Predicate;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
@@ -31,6 +32,9 @@ final class CommandParser {
   private final List<IncompleteCommand> incompleteCommands = new ArrayList<>();
   private final CommandSpec root;
 
+  /// The commands that are not in [#root] yet.
+  private final List<CommandDefinition> pendingCommands;
+
   /// A command that does not have the flags of the settings yet.
   ///
   /// @param listedSettings the settings that its help lists
@@ -39,18 +43,33 @@ final class CommandParser {
   /// @param starter starts the server
   CommandParser(CommandEnvironment environment, ServerStarter starter) {
     this.environment = environment;
-    this.root = add(CommandTable.root(starter, this::completeParser));
+    CommandDefinition table = CommandTable.root(starter, this::completeParser);
+    this.root = specOf(table);
+    this.pendingCommands = new ArrayList<>(table.subcommands());
   }
 
-  private CommandSpec add(CommandDefinition definition) {
+  private void addCommands(Predicate<String> isNeeded) {
+    for (Iterator<CommandDefinition> each = pendingCommands.iterator(); each.hasNext(); ) {
+      CommandDefinition command = each.next();
+      if (isNeeded.test(command.name())) {
+        add(root, command);
+        each.remove();
+      }
+    }
+  }
+
+  private void add(CommandSpec parent, CommandDefinition definition) {
+    CommandSpec spec = specOf(definition);
+    definition.subcommands().forEach(subcommand -> add(spec, subcommand));
+    parent.addSubcommand(definition.name(), spec);
+  }
+
+  private CommandSpec specOf(CommandDefinition definition) {
     CommandSpec spec = CommandSpecs.of(definition);
     definitions.put(spec, definition);
     definition
         .listedSettings()
         .ifPresent(listed -> incompleteCommands.add(new IncompleteCommand(spec, listed)));
-    for (CommandDefinition subcommand : definition.subcommands()) {
-      spec.addSubcommand(subcommand.name(), add(subcommand));
-    }
     return spec;
   }
 
@@ -67,9 +86,13 @@ final class CommandParser {
   }
 
   /// Returns a parser in which the commands that the arguments may name have all their flags.
-  /// Giving every command the flags of all settings would delay each start.
+  /// Adding every command, and giving it the flags of all settings, would delay each start.
   private CommandLine parserFor(String... arguments) {
     List<String> words = List.of(arguments);
+    addCommands(name -> words.indexOf(name) == 0);
+    if (words.isEmpty() || !root.subcommands().containsKey(words.getFirst())) {
+      addCommands(_ -> true);
+    }
     // picocli reads further arguments from such a file.
     boolean hasArgumentFile = words.stream().anyMatch(word -> word.startsWith("@"));
     for (Iterator<IncompleteCommand> each = incompleteCommands.iterator(); each.hasNext(); ) {
@@ -95,6 +118,7 @@ final class CommandParser {
 
   /// Returns a parser in which all commands have all their flags.
   private CommandLine completeParser() {
+    addCommands(_ -> true);
     return parserFor(
         incompleteCommands.stream().map(command -> command.spec().name()).toArray(String[]::new));
   }
