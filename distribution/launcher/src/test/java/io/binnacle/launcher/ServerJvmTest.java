@@ -202,6 +202,12 @@ class ServerJvmTest {
   }
 
   @Test
+  void theStartScriptHasTheSameCompilerOptions() throws Exception {
+    assertThat(Files.readString(Checkout.resolve("distribution/archive/binnacle")))
+        .contains(String.join(" ", ServerJvm.COMPILER_OPTIONS));
+  }
+
+  @Test
   void aCacheIsUsedOnceItExists() throws Exception {
     ServerJvm jvm = jvm(List.of(), Map.of());
     File cache = folder.resolve("binnacle.aot").toFile();

@@ -1,5 +1,8 @@
 package io.binnacle.cli;
 
+import io.binnacle.tls.CurveProvider;
+import java.util.stream.Stream;
+import java.security.SecureRandom;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.launcher.Launcher;
@@ -20,6 +23,10 @@ public final class CommandAotTraining {
           "cluster list",
           "cluster list -o json",
           "status",
+          "kubeconfig create --user ann --output ~/kubeconfig",
+          "backup ~/backup --key-file ~/key",
+          "restore ~/backup --key-file ~/key --data-dir ~/restored",
+          "export ~/snapshot",
           "history node/hollow-0",
           "run pod/web --no-mount-namespace --wait 2m -- true");
 
@@ -30,6 +37,8 @@ public final class CommandAotTraining {
       metadata: {name: web}
       spec: {containers: [{name: web, image: web}]}
       """;
+
+  private static final int KEY_BYTES = 32;
 
   private CommandAotTraining() {}
 
@@ -43,11 +52,13 @@ public final class CommandAotTraining {
               throw StartException.stopped();
             });
     JvmReplacement.rehearse();
+    CurveProvider.install();
     Path pod = Files.writeString(Path.of(arguments[0], "pod.yaml"), POD);
+    Files.write(Path.of(arguments[0], "key"), new SecureRandom().generateSeed(KEY_BYTES));
     boolean succeeded = commands.run("cluster", "create", "--manifests=" + pod) == 0;
     try {
       for (String command : COMMANDS) {
-        succeeded &= commands.run(command.split(" ", -1)) == 0;
+        succeeded &= commands.run(inHome(command, arguments[0])) == 0;
       }
     } finally {
       succeeded &= commands.run("cluster", "delete") == 0;
@@ -57,5 +68,11 @@ public final class CommandAotTraining {
       Runtime.getRuntime().halt(1);
     }
     Launcher.main(new String[] {"version"});
+  }
+
+  private static String[] inHome(String command, String home) {
+    return Stream.of(command.split(" ", -1))
+        .map(word -> word.replace("~", home))
+        .toArray(String[]::new);
   }
 }
