@@ -21,19 +21,24 @@ enum Part {
       binnacle("backup", "backup --key-file key --data-dir $DATA")
           .against("etcdctl snapshot save etcd.db", "etcdctl"),
       script("verify FILE", "binnacle verify backup --key-file key")
-          .against("etcdutl snapshot status etcd.db", "etcdutl"),
+          .against("etcdutl snapshot status etcd.db", "etcdutl")
+          .once(),
       binnacle("restore", "backup --key-file key --data-dir restored")
           .against("etcdutl snapshot restore etcd.db --data-dir etcd", "etcdutl"),
       binnacle("export", "exported.db --data-dir $DATA")
-          .against("etcdctl snapshot save again.db", "etcdctl"),
-      binnacle("import", "--etcd-snapshot exported.db --new-keys --data-dir imported")
-          .against("etcdutl snapshot restore exported.db --data-dir exported", "etcdutl"),
+          .against("etcdctl snapshot save again.db", "etcdctl")
+          .once(),
+      binnacle(
+              "import",
+              "--etcd-snapshot exported.db --new-keys --kubernetes-version 1.36 --data-dir imported",
+              "--encryption-provider-config $DATA/pki/secrets-encryption.yaml")
+          .against("etcdutl snapshot restore exported.db --data-dir exported", "etcdutl")
+          .once(),
       script("dev after restore, until ready and stopped", startAndStop("restored")).once(),
       script("verify DIR", "binnacle verify restored")
           .against("etcdutl hashkv etcd/member/snap/db", "etcdutl")
           .once(),
       binnacle("migrate", "--to h2 --data-dir restored").once(),
-      binnacle("bump-revision", "--data-dir restored").once(),
       binnacle("scrub", "--data-dir $DATA").against("etcdctl endpoint hashkv", "etcdctl").once(),
       binnacle("defragment", "--data-dir $DATA").against("etcdctl defrag", "etcdctl").once(),
       binnacle("secrets reencrypt", "--data-dir $DATA").once(),
@@ -55,7 +60,6 @@ enum Part {
       binnacle("log-level set", "info --data-dir $DATA"),
       binnacle("log-level reset", "--data-dir $DATA"),
       binnacle("certs list", "--data-dir $DATA"),
-      binnacle("certs etcd-client", "client --out-dir certs --data-dir $DATA"),
       binnacle("certs rotate status", "--data-dir $DATA"),
       binnacle("certs rotate start", "--data-dir $DATA").once(),
       binnacle("certs rotate cancel", "--data-dir $DATA").once()),
