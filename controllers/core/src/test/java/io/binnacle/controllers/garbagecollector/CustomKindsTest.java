@@ -33,10 +33,10 @@ class CustomKindsTest {
     var kinds = new CustomKinds(List::of);
     for (int i = 0; i < count; i++) {
       String crd =
-          "{metadata: {name: c%d}, status: {conditions: [{type: Established, status: 'True'}]}}";
+          "{metadata: {name: c%d}, status: {conditions: [{type: Established, status: 'True'}]}}"
+              .formatted(i);
       kinds.changed(
-          Optional.empty(),
-          Optional.of(CustomResourceDefinition.of(TestCluster.parse(crd.formatted(i)))));
+          Optional.empty(), Optional.of(CustomResourceDefinition.of(TestCluster.parse(crd))));
     }
 
     assertThat(kinds.batchPeriod()).hasMillis(millis);
