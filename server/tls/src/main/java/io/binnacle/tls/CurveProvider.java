@@ -16,7 +16,7 @@ public final class CurveProvider extends Provider {
   CurveProvider() {
     super("Binnacle", "1", "P-256 signatures and X25519");
     add("Signature", "SHA256withECDSA", P256Signature::new, P256Signature::supports);
-    add("KeyPairGenerator", "EC", P256Keys::new, _ -> true);
+    add("KeyPairGenerator", "EC", P256KeyPairGenerator::new, _ -> true);
     add("KeyPairGenerator", "XDH", X25519Exchange.Keys::new, _ -> true);
     add("KeyAgreement", "XDH", X25519Exchange::new, X25519Exchange::supports);
   }

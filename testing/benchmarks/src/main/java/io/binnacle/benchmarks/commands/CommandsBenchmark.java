@@ -52,7 +52,7 @@ public final class CommandsBenchmark {
       Optional<Path> upstream,
       List<String> program,
       String store,
-      List<Part> parts,
+      List<CommandGroup> parts,
       long dataBytes,
       int runs) {
     static Options parse(String... arguments) {
@@ -61,7 +61,8 @@ public final class CommandsBenchmark {
           flags -> {
             ServerSetup server = flags.server();
             Set<String> only =
-                flags.only(Stream.of(Part.values()).map(Part::key).toArray(String[]::new));
+                flags.only(
+                    Stream.of(CommandGroup.values()).map(CommandGroup::key).toArray(String[]::new));
             return new Options(
                 flags.programs("--upstream", List.of("etcd", "etcdctl", "etcdutl")),
                 flags
@@ -69,7 +70,7 @@ public final class CommandsBenchmark {
                     .map(ServerProcess::installed)
                     .orElseGet(() -> ServerProcess.java(server.jar(), server.jvmFlags())),
                 server.store(),
-                Stream.of(Part.values()).filter(part -> only.contains(part.key())).toList(),
+                Stream.of(CommandGroup.values()).filter(part -> only.contains(part.key())).toList(),
                 flags.bytes("--data", 50 << 20),
                 flags.positive("--runs", 3));
           });
@@ -123,12 +124,13 @@ public final class CommandsBenchmark {
   }
 
   private void runParts() throws Exception {
-    for (Part part : options.parts()) {
+    for (CommandGroup part : options.parts()) {
       if (!part.needsServer()) {
         measure(part, Size.SMALL, Servers.NONE);
       }
     }
-    List<Part> withServer = options.parts().stream().filter(Part::needsServer).toList();
+    List<CommandGroup> withServer =
+        options.parts().stream().filter(CommandGroup::needsServer).toList();
     if (withServer.isEmpty()) {
       return;
     }
@@ -139,9 +141,9 @@ public final class CommandsBenchmark {
       GeneratedConfigMaps objects = new GeneratedConfigMaps();
       fill(server, objects, options.dataBytes());
       measureWithServer(withServer, Size.SMALL, server);
-      if (withServer.contains(Part.DATA)) {
+      if (withServer.contains(CommandGroup.DATA)) {
         fill(server, objects, LARGE_SCALE * options.dataBytes());
-        measureWithServer(List.of(Part.DATA), Size.LARGE, server);
+        measureWithServer(List.of(CommandGroup.DATA), Size.LARGE, server);
       }
     }
   }
@@ -159,7 +161,7 @@ public final class CommandsBenchmark {
     }
   }
 
-  private void measureWithServer(List<Part> parts, Size size, ServerProcess server)
+  private void measureWithServer(List<CommandGroup> parts, Size size, ServerProcess server)
       throws IOException, InterruptedException {
     if (options.upstream().isEmpty()) {
       measureWhenQuiet(parts, size, new Servers(server::cpuMillis, () -> 0));
@@ -167,15 +169,15 @@ public final class CommandsBenchmark {
     }
     variables.put("ETCDCTL_ENDPOINTS", "http://127.0.0.1:" + UpstreamCluster.freePort());
     variables.put("ETCDCTL_COMMAND_TIMEOUT", "5m");
-    try (Etcd etcd = Etcd.start(variables)) {
+    try (EtcdProcess etcd = EtcdProcess.start(variables)) {
       etcd.awaitReady();
       measureWhenQuiet(parts, size, new Servers(server::cpuMillis, etcd::cpuMillis));
     }
   }
 
-  private void measureWhenQuiet(List<Part> parts, Size size, Servers servers)
+  private void measureWhenQuiet(List<CommandGroup> parts, Size size, Servers servers)
       throws IOException, InterruptedException {
-    for (Part part : parts) {
+    for (CommandGroup part : parts) {
       Deadline deadline = Deadline.after(SETTLE_LIMIT);
       double before;
       do {
@@ -188,13 +190,13 @@ public final class CommandsBenchmark {
   }
 
   /// The commands that run only once are in the last run, because they may leave a server busy.
-  private void measure(Part part, Size size, Servers servers)
+  private void measure(CommandGroup part, Size size, Servers servers)
       throws IOException, InterruptedException {
     variables.put("SCALE", Integer.toString(size == Size.LARGE ? LARGE_SCALE : 1));
     for (int run = 1; run <= options.runs(); run++) {
-      try (Shell shell = new Shell(variables)) {
+      try (ScriptRunner shell = new ScriptRunner(variables)) {
         shell.run(part.preparation());
-        for (Command command : part.commands()) {
+        for (TimedCommand command : part.commands()) {
           if (command.isRepeated() || run == options.runs()) {
             measure(command, size, shell, servers);
           }
@@ -203,18 +205,18 @@ public final class CommandsBenchmark {
     }
   }
 
-  private void measure(Command command, Size size, Shell shell, Servers servers)
+  private void measure(TimedCommand command, Size size, ScriptRunner shell, Servers servers)
       throws InterruptedException {
     if (!has(command.programs())) {
       return;
     }
     try {
-      Cost cost = cost(shell, command.line(), servers.binnacle());
+      CommandTime cost = cost(shell, command.line(), servers.binnacle());
       table.add(command.name(), size, /* isPeer= */ false, cost);
       String progress = "# " + command.name() + ": " + Numbers.number(cost.seconds()) + " s";
-      Optional<Command.Peer> peer = command.peer().filter(found -> has(found.programs()));
+      Optional<TimedCommand.Peer> peer = command.peer().filter(found -> has(found.programs()));
       if (peer.isPresent()) {
-        Cost peerCost = cost(shell, peer.get().line(), servers.peer());
+        CommandTime peerCost = cost(shell, peer.get().line(), servers.peer());
         table.add(command.name(), size, /* isPeer= */ true, peerCost);
         progress += ", peer " + Numbers.number(peerCost.seconds()) + " s";
       }
@@ -232,7 +234,7 @@ public final class CommandsBenchmark {
                 options.upstream().filter(in -> Files.exists(in.resolve(program))).isPresent());
   }
 
-  private static Cost cost(Shell shell, String script, DoubleSupplier serverCpuMillis)
+  private static CommandTime cost(ScriptRunner shell, String script, DoubleSupplier serverCpuMillis)
       throws IOException, InterruptedException {
     double before = serverCpuMillis.getAsDouble();
     return shell.run(script).plusCpuMillis(serverCpuMillis.getAsDouble() - before);

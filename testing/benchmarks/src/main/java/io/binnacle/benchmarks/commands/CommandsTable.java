@@ -22,11 +22,11 @@ final class CommandsTable {
     LARGE
   }
 
-  private record Sample(Size size, boolean isPeer, Cost cost) {}
+  private record Sample(Size size, boolean isPeer, CommandTime cost) {}
 
   private record Row(String command, List<Sample> samples) {
     /// Returns NaN if there is no such sample.
-    double median(Size size, boolean isPeer, ToDoubleFunction<Cost> time) {
+    double median(Size size, boolean isPeer, ToDoubleFunction<CommandTime> time) {
       List<Double> values =
           samples.stream()
               .filter(sample -> sample.size() == size && sample.isPeer() == isPeer)
@@ -40,21 +40,21 @@ final class CommandsTable {
     }
 
     double seconds() {
-      return median(largest(), /* isPeer= */ false, Cost::seconds);
+      return median(largest(), /* isPeer= */ false, CommandTime::seconds);
     }
 
     String line() {
       double small =
           largest() == Size.LARGE
-              ? median(Size.SMALL, /* isPeer= */ false, Cost::seconds)
+              ? median(Size.SMALL, /* isPeer= */ false, CommandTime::seconds)
               : Double.NaN;
-      double peer = median(largest(), /* isPeer= */ true, Cost::seconds);
+      double peer = median(largest(), /* isPeer= */ true, CommandTime::seconds);
       List<String> cells =
           Stream.of(
                   seconds(),
-                  median(largest(), /* isPeer= */ false, Cost::cpuSeconds),
+                  median(largest(), /* isPeer= */ false, CommandTime::cpuSeconds),
                   peer,
-                  median(largest(), /* isPeer= */ true, Cost::cpuSeconds),
+                  median(largest(), /* isPeer= */ true, CommandTime::cpuSeconds),
                   seconds() / peer,
                   small)
               .map(value -> value.isNaN() ? "" : Numbers.number(value))
@@ -69,7 +69,7 @@ final class CommandsTable {
   }
 
   /// All small samples of a command must come before its large ones.
-  void add(String command, Size size, boolean isPeer, Cost cost) {
+  void add(String command, Size size, boolean isPeer, CommandTime cost) {
     rows.computeIfAbsent(command, _ -> new Row(command, new ArrayList<>()))
         .samples()
         .add(new Sample(size, isPeer, cost));

@@ -148,7 +148,7 @@ public final class SweepBenchmark {
     return new SweepTable.Cost(runner.measure(task, size), runner.measure(task, 10 * size));
   }
 
-  private static Target startPeer(
+  private static MeasuredControlPlane startPeer(
       Options options, Credentials credentials, CalledServices services, ExecutorService threads)
       throws Exception {
     if (options.upstream().isEmpty()) {
@@ -165,10 +165,11 @@ public final class SweepBenchmark {
                 "--cluster-signing-key-file=" + credentials.file("ca.key")));
     UpstreamCluster upstream =
         UpstreamCluster.start(options.upstream().get(), threads, Optional.of(CONTROLLERS), setup);
-    return new Target(upstream, upstream.etcdPort(), /* isUpstream= */ true, List.of());
+    return new MeasuredControlPlane(
+        upstream, upstream.etcdPort(), /* isUpstream= */ true, List.of());
   }
 
-  private static Target startBinnacle(
+  private static MeasuredControlPlane startBinnacle(
       Options options, String name, Credentials credentials, CalledServices services)
       throws IOException {
     List<String> flags = new ArrayList<>(credentials.flags(name, services.url()));
@@ -190,6 +191,6 @@ public final class SweepBenchmark {
         options.database().stream()
             .flatMap(main -> Stream.concat(Stream.of(main), main.descendants()))
             .toList();
-    return new Target(server, etcdPort, /* isUpstream= */ false, database);
+    return new MeasuredControlPlane(server, etcdPort, /* isUpstream= */ false, database);
   }
 }

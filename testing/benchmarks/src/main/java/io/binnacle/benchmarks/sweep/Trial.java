@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param namespace exists and has a unique name, which also suits cluster-wide objects
 /// @param size the amount of work
 record Trial(
-    Target target,
+    MeasuredControlPlane target,
     Client api,
     Client http1,
     Credentials credentials,

@@ -16,14 +16,14 @@ final class TrialRunner implements AutoCloseable {
   private static final double QUIET_MILLIS = 12;
   private static final Duration QUIET_LIMIT = Duration.ofSeconds(5);
 
-  private final Target target;
+  private final MeasuredControlPlane target;
   private final Credentials credentials;
   private final CalledServices services;
   private final Client http2;
   private final Client http1;
   private final Set<String> namespaces = new HashSet<>();
 
-  TrialRunner(Target target, Credentials credentials, CalledServices services)
+  TrialRunner(MeasuredControlPlane target, Credentials credentials, CalledServices services)
       throws IOException, GeneralSecurityException {
     this.target = target;
     this.credentials = credentials;

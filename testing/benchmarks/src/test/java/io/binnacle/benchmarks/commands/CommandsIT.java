@@ -27,7 +27,7 @@ class CommandsIT {
 
     assertThat(succeeded).isTrue();
     assertThat(options.parts())
-        .flatMap(Part::commands)
+        .flatMap(CommandGroup::commands)
         .allMatch(
             command ->
                 table.stream().anyMatch(row -> row.startsWith("| " + command.name() + " | ")));

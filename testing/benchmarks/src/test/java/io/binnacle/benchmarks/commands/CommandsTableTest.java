@@ -9,10 +9,10 @@ class CommandsTableTest {
   @Test
   void slowestCommandComesFirstAndSteepGrowthIsFlagged() {
     CommandsTable table = new CommandsTable();
-    table.add("version", Size.SMALL, /* isPeer= */ false, new Cost(0.2, 0.3));
-    table.add("backup", Size.SMALL, /* isPeer= */ false, new Cost(0.5, 1));
-    table.add("backup", Size.LARGE, /* isPeer= */ false, new Cost(8, 9));
-    table.add("backup", Size.LARGE, /* isPeer= */ true, new Cost(2, 3));
+    table.add("version", Size.SMALL, /* isPeer= */ false, new CommandTime(0.2, 0.3));
+    table.add("backup", Size.SMALL, /* isPeer= */ false, new CommandTime(0.5, 1));
+    table.add("backup", Size.LARGE, /* isPeer= */ false, new CommandTime(8, 9));
+    table.add("backup", Size.LARGE, /* isPeer= */ true, new CommandTime(2, 3));
 
     assertThat(table.lines().subList(2, 4))
         .containsExactly(

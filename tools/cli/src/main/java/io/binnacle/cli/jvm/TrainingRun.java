@@ -33,8 +33,10 @@ public final class TrainingRun {
   public static void run(AotTraining training, Path data, int rounds) throws Exception {
     Thread.ofPlatform().daemon().start(TrainingRun::haltAfterLimit);
     // Few tests use the etcd API, and all would wait for its classes.
-    Optional<AotTrainingEtcd> etcd =
-        training == AotTraining.DURABLE ? Optional.of(new AotTrainingEtcd()) : Optional.empty();
+    Optional<AotTrainingEtcdRequests> etcd =
+        training == AotTraining.DURABLE
+            ? Optional.of(new AotTrainingEtcdRequests())
+            : Optional.empty();
     Thread.ofPlatform().daemon().start(() -> sendRequestsAndExit(data, etcd, rounds));
     // The user's plugins shall not run here: a controller may change things outside the cluster.
     Path plugins = Files.createDirectories(data.resolveSibling("no-plugins"));
@@ -46,7 +48,7 @@ public final class TrainingRun {
                 "--data-dir=" + data,
                 "--plugins-dir=" + plugins,
                 training.serverFlag()));
-    etcd.map(AotTrainingEtcd::serverFlag).ifPresent(command::add);
+    etcd.map(AotTrainingEtcdRequests::serverFlag).ifPresent(command::add);
     Launcher.main(command.toArray(String[]::new));
   }
 
@@ -62,7 +64,8 @@ public final class TrainingRun {
 
   /// Sends requests as soon as the server's kubeconfig exists, and then stops the server as a
   /// signal would.
-  private static void sendRequestsAndExit(Path data, Optional<AotTrainingEtcd> etcd, int rounds) {
+  private static void sendRequestsAndExit(
+      Path data, Optional<AotTrainingEtcdRequests> etcd, int rounds) {
     Path kubeconfig = data.resolve("admin.kubeconfig");
     try {
       while (Files.notExists(kubeconfig)) {

@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.util.Map;
 
 /// Runs etcd with the objects of the server in `$DATA`, at `$ETCDCTL_ENDPOINTS`.
-final class Etcd implements AutoCloseable {
-  private final Shell shell;
+final class EtcdProcess implements AutoCloseable {
+  private final ScriptRunner shell;
   private final Process process;
 
-  private Etcd(Shell shell, Process process) {
+  private EtcdProcess(ScriptRunner shell, Process process) {
     this.shell = shell;
     this.process = process;
   }
 
-  static Etcd start(Map<String, String> variables) throws IOException, InterruptedException {
-    Shell shell = new Shell(variables);
+  static EtcdProcess start(Map<String, String> variables) throws IOException, InterruptedException {
+    ScriptRunner shell = new ScriptRunner(variables);
     try {
       shell.run(
           """
@@ -23,7 +23,7 @@ final class Etcd implements AutoCloseable {
           etcdutl snapshot restore snapshot.db --data-dir etcd
           rm snapshot.db
           """);
-      return new Etcd(
+      return new EtcdProcess(
           shell,
           shell.start(
               "exec etcd --data-dir etcd --listen-peer-urls http://127.0.0.1:0"

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /// The calls of a [TrainingRun] to the etcd API. They are plain HTTP/2 requests, so that the cache
 /// does not get the classes of gRPC's client.
-final class AotTrainingEtcd {
+final class AotTrainingEtcdRequests {
   private static final String HOST = "127.0.0.1";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -31,7 +31,7 @@ final class AotTrainingEtcd {
 
   private final int port;
 
-  AotTrainingEtcd() throws IOException {
+  AotTrainingEtcdRequests() throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
       port = free.getLocalPort();
     }

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Runs scripts in a temporary directory, which is also their home directory.
-final class Shell implements AutoCloseable {
+final class ScriptRunner implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
   /// The position of `cutime` in `/proc/PID/stat`, after the program's name. `cstime` follows.
@@ -23,7 +23,7 @@ final class Shell implements AutoCloseable {
   private final Map<String, String> variables;
 
   /// @param variables the whole environment, so that no command finds the user's clusters
-  Shell(Map<String, String> variables) throws IOException {
+  ScriptRunner(Map<String, String> variables) throws IOException {
     this.directory = Files.createTempDirectory("binnacle-commands-");
     this.variables = new HashMap<>(variables);
     this.variables.put("HOME", directory.toString());
@@ -34,7 +34,7 @@ final class Shell implements AutoCloseable {
   /// Runs a script until its first failure, and returns what it has cost.
   ///
   /// @throws IOException with the script's output if it fails
-  Cost run(String script) throws IOException, InterruptedException {
+  CommandTime run(String script) throws IOException, InterruptedException {
     double cpuBefore = childrenCpuSeconds();
     Deadline deadline = Deadline.after(LIMIT);
     Process process = start(script, "output.log");
@@ -42,7 +42,7 @@ final class Shell implements AutoCloseable {
       if (!process.waitFor(LIMIT) || process.exitValue() != 0) {
         throw new IOException(script + ": " + Files.readString(directory.resolve("output.log")));
       }
-      return new Cost(deadline.elapsedSeconds(), childrenCpuSeconds() - cpuBefore);
+      return new CommandTime(deadline.elapsedSeconds(), childrenCpuSeconds() - cpuBefore);
     } finally {
       process.descendants().forEach(ProcessHandle::destroy);
       process.destroy();

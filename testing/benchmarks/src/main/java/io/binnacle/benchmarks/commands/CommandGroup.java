@@ -1,7 +1,7 @@
 package io.binnacle.benchmarks.commands;
 
-import static io.binnacle.benchmarks.commands.Command.binnacle;
-import static io.binnacle.benchmarks.commands.Command.script;
+import static io.binnacle.benchmarks.commands.TimedCommand.binnacle;
+import static io.binnacle.benchmarks.commands.TimedCommand.script;
 
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +10,7 @@ import java.util.Locale;
 ///
 /// `$DATA` is the data directory of a running server, and etcdctl connects to an etcd with the same
 /// objects. `$SCALE` is 1 for the small input, and 10 for the large one.
-enum Part {
+enum CommandGroup {
   /// The commands whose work depends on their input. Only these run at both sizes.
   DATA(
       "head -c 32 /dev/urandom > key\n" + deployments("$((100 * SCALE))"),
@@ -110,10 +110,10 @@ enum Part {
   private final String preparation;
 
   @SuppressWarnings("ImmutableEnumChecker") // The list and its records are immutable.
-  private final List<Command> commands;
+  private final List<TimedCommand> commands;
 
   /// @param preparation a script that writes the commands' input
-  Part(String preparation, Command... commands) {
+  CommandGroup(String preparation, TimedCommand... commands) {
     this.preparation = preparation;
     this.commands = List.of(commands);
   }
@@ -127,7 +127,7 @@ enum Part {
     return preparation;
   }
 
-  List<Command> commands() {
+  List<TimedCommand> commands() {
     return commands;
   }
 

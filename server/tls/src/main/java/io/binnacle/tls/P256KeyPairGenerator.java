@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// that takes a tenth of a second, and every TLS client needs such a key. Not thread-safe.
 ///
 /// The JDK turns to its own generator whenever this one throws an exception.
-final class P256Keys extends KeyPairGeneratorSpi {
+final class P256KeyPairGenerator extends KeyPairGeneratorSpi {
   private final ECKeyPairGenerator generator = new ECKeyPairGenerator();
   private @Nullable ECParameterSpec curve;
 

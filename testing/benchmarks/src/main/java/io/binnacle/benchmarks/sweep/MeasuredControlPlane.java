@@ -8,7 +8,8 @@ import java.util.List;
 ///
 /// @param etcdPort serves the etcd API without TLS
 /// @param database the processes of an external store
-record Target(ControlPlane plane, int etcdPort, boolean isUpstream, List<ProcessHandle> database) {
+record MeasuredControlPlane(
+    ControlPlane plane, int etcdPort, boolean isUpstream, List<ProcessHandle> database) {
   double cpuMillis() {
     return plane.cpuMillis() + database.stream().mapToDouble(ProcessUsage::cpuMillis).sum();
   }
