@@ -1,7 +1,8 @@
 package io.binnacle.kernel.catalog;
 
+import java.util.Map;
+import io.binnacle.kernel.resource.GroupResource;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -56,10 +57,11 @@ public final class LiveCatalog implements Supplier<ResourceCatalog> {
     }
   }
 
-  /// Replaces the custom resources.
-  public void replaceCustomResources(Collection<? extends ServedResource> customResources) {
-    current.updateAndGet(catalog -> catalog.withCustomResources(customResources));
-    listeners.forEach(Runnable::run);
+  /// Replaces all versions of some custom resources. One without versions is removed.
+  public void replace(Map<GroupResource, ? extends List<? extends ServedResource>> changed) {
+    if (current.getAndUpdate(catalog -> catalog.with(changed)) != current.get()) {
+      listeners.forEach(Runnable::run);
+    }
   }
 
   /// Adds a listener that is called after each change.

@@ -35,10 +35,21 @@ public interface ContentBody {
   ///   modified
   /// @param object the object whose JSON the body is, if it is at hand, so that a client in this
   ///   process need not parse the body
-  record Chunks(List<byte[]> chunks, Optional<Supplier<ObjectValue>> object)
+  /// @param isRepeated whether many responses have these very arrays, so that their compressed form
+  ///   is worth keeping
+  record Chunks(List<byte[]> chunks, Optional<Supplier<ObjectValue>> object, boolean isRepeated)
       implements ContentBody {
     public Chunks(List<byte[]> chunks) {
       this(chunks, Optional.empty());
+    }
+
+    public Chunks(List<byte[]> chunks, Optional<Supplier<ObjectValue>> object) {
+      this(chunks, object, /* isRepeated= */ false);
+    }
+
+    /// Returns the body of a document that is the same for many requests, such as OpenAPI's.
+    public static Chunks repeated(List<byte[]> chunks) {
+      return new Chunks(chunks, Optional.empty(), /* isRepeated= */ true);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.binnacle.kernel.registry;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.resource.ResourceDefinition;
@@ -95,11 +98,15 @@ public final class ObjectStore implements AutoCloseable {
     return resources.stream().filter(resource -> resource.definition().isStored()).toList();
   }
 
-  /// Serves exactly these resources besides those of the constructor. Returns when their objects
-  /// are loaded. Ends the watches of resources that are changed or no longer served; the others are
-  /// not interrupted. A resource hides one of the constructor that has the same address.
-  public void serve(Collection<StoredResource> changeable) throws StorageException {
-    cache.serve(storedOnly(changeable));
+  /// Serves exactly these versions of some resources, besides the resources of the constructor.
+  /// Returns when their objects are loaded. Ends the watches of versions that are changed or no
+  /// longer served. A version hides one of the constructor that has the same address.
+  ///
+  /// @param changed all versions of a resource have the same storage path, which never changes
+  public void replace(Map<GroupResource, List<StoredResource>> changed) throws StorageException {
+    Map<GroupResource, List<StoredResource>> stored = new HashMap<>();
+    changed.forEach((name, versions) -> stored.put(name, storedOnly(versions)));
+    cache.replace(stored);
   }
 
   /// The key of an object in the store, whether it exists or not.

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
@@ -104,35 +105,34 @@ final class WatchCache implements AutoCloseable, StoreProgress, StoreFollower.Ta
         cache -> reloadResource(prefix, List.of(cache)));
   }
 
-  /// Caches exactly these resources besides the fixed ones. Resources that were cached before with
-  /// an equal conversion keep their caches and watches; the watches of the others end. When the
-  /// method returns, new resources have been loaded. After a failure everything is as before.
-  void serve(Collection<StoredResource> changeable) throws StorageException {
+  /// Caches exactly these versions of some resources that are not fixed. Versions that were cached
+  /// before with an equal conversion keep their caches and watches; the watches of the others end.
+  /// When the method returns, new versions have been loaded. After a failure everything is as
+  /// before.
+  void replace(Map<GroupResource, List<StoredResource>> changed) throws StorageException {
     loading.lock();
     try {
       CachedResources before = resources;
-      CachedResources after = before.withChangeable(changeable, this::newCache);
-      Map<String, List<ResourceCache>> added = after.cachesMissingIn(before);
+      CachedResources.Replacement steps = before.replacing(changed, this::newCache);
       // The new caches get all changes from now on, so that they miss none while they are loaded.
       // Until then readers use the old caches.
-      resources = before.withAdditionalCaches(added);
+      resources = steps.loading();
       try {
-        for (Map.Entry<String, List<ResourceCache>> entry : added.entrySet()) {
+        for (Map.Entry<String, List<ResourceCache>> entry : steps.added().entrySet()) {
           loadResource(entry.getKey(), entry.getValue());
         }
       } catch (StorageException | RuntimeException failed) {
         resources = before;
-        close(added);
+        close(steps.added());
         throw failed;
       }
-      Map<String, List<ResourceCache>> removed = before.cachesMissingIn(after);
       // Set before the caches are replaced: their watches must not report a later revision as seen.
       long last = applied.get();
-      removed.values().forEach(caches -> caches.forEach(cache -> cache.setLastRevision(last)));
-      resources = after;
-      close(removed);
+      steps.removed().forEach(cache -> cache.setLastRevision(last));
+      resources = steps.after();
+      steps.removed().forEach(ResourceCache::close);
       if (follower.isClosed()) {
-        close(added);
+        close(steps.added());
       }
     } finally {
       loading.unlock();

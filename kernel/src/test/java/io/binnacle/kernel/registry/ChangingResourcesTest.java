@@ -99,13 +99,13 @@ class ChangingResourcesTest {
         case 1 -> served.put(changed, stored(changed));
         default -> served.put(changed, stored(changed, new TestConversion()));
       }
-      fixture.store.serve(served.values());
+      fixture.serve(served.values());
       for (ResourceDefinition resource : served.keySet()) {
         written.check(resource, fixture.store.snapshot(resource, new ListVersion.Latest(), soon()));
       }
     }
     custom.forEach(resource -> served.putIfAbsent(resource, stored(resource)));
-    fixture.store.serve(served.values());
+    fixture.serve(served.values());
 
     assertThat(writer.get()).isTrue();
     for (Map.Entry<ResourceDefinition, CompletableFuture<List<String>>> follower :
@@ -166,7 +166,7 @@ class ChangingResourcesTest {
   @Test
   void aListNeverLacksObjectsWhileADefinitionChanges() throws Exception {
     put(fixture, GADGETS, "ns/one", "x");
-    fixture.store.serve(List.of(stored(GADGETS)));
+    fixture.serve(List.of(stored(GADGETS)));
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     AtomicInteger lists = new AtomicInteger();
     CompletableFuture<Integer> reader =
@@ -186,7 +186,7 @@ class ChangingResourcesTest {
             });
     eventually(() -> lists.get() > 0 || reader.isDone());
     for (int i = 0; i < 500; i++) {
-      fixture.store.serve(
+      fixture.serve(
           List.of(stored(GADGETS, i % 2 == 0 ? new TestConversion() : StorageConversion.none())));
     }
     done.complete(true);
@@ -195,12 +195,12 @@ class ChangingResourcesTest {
 
   @Test
   void aReadDuringWhichADefinitionChangesSeesTheNewestObjects() throws Exception {
-    fixture.store.serve(List.of(stored(GADGETS)));
+    fixture.serve(List.of(stored(GADGETS)));
     AtomicBoolean first = new AtomicBoolean(true);
     fixture.backend.beforeRevision =
         () -> {
           if (first.getAndSet(false)) {
-            fixture.store.serve(List.of(stored(GADGETS, new TestConversion())));
+            fixture.serve(List.of(stored(GADGETS, new TestConversion())));
             put(fixture, GADGETS, "ns/one", "x");
           }
         };
@@ -210,9 +210,9 @@ class ChangingResourcesTest {
   /// Its client goes on from what it was told last.
   @Test
   void aWatchThatEndsWithADefinitionGetsNoLaterRevisions() throws Exception {
-    fixture.store.serve(List.of(stored(GADGETS), stored(WIDGETS, new TestConversion())));
+    fixture.serve(List.of(stored(GADGETS), stored(WIDGETS, new TestConversion())));
     List<Watcher> watchers = List.of(watch(GADGETS, now()), watch(WIDGETS, now()));
-    fixture.store.serve(List.of(stored(GADGETS, new TestConversion())));
+    fixture.serve(List.of(stored(GADGETS, new TestConversion())));
     long later = put(fixture, GADGETS, "ns/one", "x");
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=x");
     for (Watcher watcher : watchers) {
@@ -228,7 +228,7 @@ class ChangingResourcesTest {
     TestConversion conversion = new TestConversion();
     long old = put(fixture, GADGETS, "ns/one", "bad");
     put(fixture, GADGETS, "ns/one", "good");
-    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+    fixture.serve(List.of(stored(GADGETS, conversion)));
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=good");
     conversion.refused = object -> object.text("data", "text").orElse("").equals("bad");
     assertThat(failure(() -> watch(GADGETS, new WatchStart.After(old))).message())
@@ -240,7 +240,7 @@ class ChangingResourcesTest {
     TestConversion held = new TestConversion();
     put(fixture, GADGETS, "ns/old", "x");
     held.hold();
-    fixture.store.serve(List.of(stored(GADGETS, held), stored(WIDGETS, new TestConversion())));
+    fixture.serve(List.of(stored(GADGETS, held), stored(WIDGETS, new TestConversion())));
     CompletableFuture<List<String>> gadgets = started(() -> list(fixture, GADGETS));
     CompletableFuture<List<String>> cached =
         started(
@@ -271,7 +271,7 @@ class ChangingResourcesTest {
     TestConversion held = new TestConversion();
     put(fixture, GADGETS, "ns/old", "x");
     held.hold();
-    fixture.store.serve(List.of(stored(GADGETS, held)));
+    fixture.serve(List.of(stored(GADGETS, held)));
     assertThat(
             failure(
                     () ->
@@ -287,7 +287,7 @@ class ChangingResourcesTest {
   @Test
   void whileAConversionFailsReadsReportItAndWatchesWait() throws Exception {
     TestConversion conversion = new TestConversion();
-    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+    fixture.serve(List.of(stored(GADGETS, conversion)));
     Watcher watcher = watch(GADGETS, now());
     conversion.refused = _ -> true;
     long first = put(fixture, GADGETS, "ns/one", "1");
@@ -311,7 +311,7 @@ class ChangingResourcesTest {
     conversion.refused = object -> object.text("data", "text").orElse("").equals("bad");
     long good = put(fixture, GADGETS, "ns/good", "good");
     put(fixture, GADGETS, "ns/bad", "bad");
-    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+    fixture.serve(List.of(stored(GADGETS, conversion)));
 
     assertThat(getGadget("good").revision()).isEqualTo(good);
     assertThat(failure(() -> getGadget("bad")).message())
@@ -332,7 +332,7 @@ class ChangingResourcesTest {
     conversion.refused = object -> object.text("data", "text").orElse("").equals("bad");
     put(fixture, GADGETS, "ns/good", "good");
     put(fixture, GADGETS, "ns/bad", "bad");
-    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+    fixture.serve(List.of(stored(GADGETS, conversion)));
     assertThat(failure(() -> list(fixture, GADGETS)).code()).isEqualTo(500);
     Function<String, ResourceSnapshot> page =
         namespace ->
@@ -354,7 +354,7 @@ class ChangingResourcesTest {
   @Test
   void manyWaitingChangesAreConvertedTogether() throws Exception {
     TestConversion conversion = new TestConversion();
-    fixture.store.serve(List.of(stored(GADGETS, conversion)));
+    fixture.serve(List.of(stored(GADGETS, conversion)));
     Watcher watcher = watch(GADGETS, now());
     conversion.hold();
     List<String> expected = new ArrayList<>();
@@ -374,7 +374,7 @@ class ChangingResourcesTest {
   void afterAFailureEverythingIsAsBeforeAndTheNextAttemptIsWhole() throws Exception {
     put(fixture, GADGETS, "ns/one", "x");
     put(fixture, WIDGETS, "ns/one", "x");
-    fixture.store.serve(List.of(stored(GADGETS)));
+    fixture.serve(List.of(stored(GADGETS)));
     Watcher watcher = watch(GADGETS, now());
     List<StoredResource> wanted =
         List.of(stored(GADGETS, new TestConversion()), stored(WIDGETS, new TestConversion()));
@@ -382,14 +382,14 @@ class ChangingResourcesTest {
         () -> {
           throw new StorageException(StorageException.Code.NO_LEADER, "no leader");
         };
-    assertThatThrownBy(() -> fixture.store.serve(wanted)).isInstanceOf(StorageException.class);
+    assertThatThrownBy(() -> fixture.serve(wanted)).isInstanceOf(StorageException.class);
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=x");
     assertThat(failure(() -> list(fixture, WIDGETS)).code()).isEqualTo(404);
     long second = put(fixture, GADGETS, "ns/two", "x");
     assertThat(events(watcher, 1)).containsExactly("ADDED ns/two=x @" + second);
 
     fixture.backend.beforeList = () -> {};
-    fixture.store.serve(wanted);
+    fixture.serve(wanted);
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=x", "ns/two=x");
     assertThat(list(fixture, WIDGETS)).containsExactly("ns/one=x");
     assertThat(watcher.poll(10, TimeUnit.SECONDS).ended()).isTrue();
@@ -400,7 +400,7 @@ class ChangingResourcesTest {
     put(fixture, GADGETS, "ns/one", "x");
     CustomResourcesFixture.damage(fixture, GADGETS, "ns/damaged");
     put(fixture, WIDGETS, "ns/one", "x");
-    fixture.store.serve(List.of(stored(GADGETS), stored(WIDGETS)));
+    fixture.serve(List.of(stored(GADGETS), stored(WIDGETS)));
     assertThat(list(fixture, GADGETS)).containsExactly("ns/one=x");
     assertThat(list(fixture, WIDGETS)).containsExactly("ns/one=x");
   }
@@ -423,10 +423,10 @@ class ChangingResourcesTest {
             GIZMOS.schema(),
             "example.com/gizmos",
             StorageTraits.DEFAULT);
-    fixture.store.serve(List.of(stored(impostor)));
+    fixture.serve(List.of(stored(impostor)));
     assertThat(fixture.list(new ListVersion.Latest(), "")).isEmpty();
 
-    fixture.store.serve(List.of());
+    fixture.serve(List.of());
     assertThat(fixture.list(new ListVersion.Latest(), "")).containsExactly("ns/one=x");
   }
 
@@ -434,7 +434,7 @@ class ChangingResourcesTest {
   void whenHistoryIsGoneCustomResourcesAreReloadedToo() throws Exception {
     put(fixture, GADGETS, "ns/one", "x");
     put(fixture, WIDGETS, "ns/one", "x");
-    fixture.store.serve(List.of(stored(GADGETS, new TestConversion()), stored(WIDGETS)));
+    fixture.serve(List.of(stored(GADGETS, new TestConversion()), stored(WIDGETS)));
     Watcher watcher = watch(GADGETS, now());
     CompletableFuture<Boolean> compacted = new CompletableFuture<>();
     fixture.backend.beforeWatch = compacted::join;
@@ -456,7 +456,7 @@ class ChangingResourcesTest {
     TestConversion held = new TestConversion();
     put(fixture, GADGETS, "ns/old", "x");
     held.hold();
-    fixture.store.serve(List.of(stored(GADGETS, held)));
+    fixture.serve(List.of(stored(GADGETS, held)));
     Deadline readTimeout = StoreTimeouts.forRead(soon());
     CompletableFuture<List<String>> waiting = started(() -> list(fixture, GADGETS));
     eventually(() -> held.calls.get() > 0);

@@ -115,7 +115,7 @@ class FileValuesTest {
   @Test
   void aConvertedObjectKeepsNoCopy() throws Exception {
     CustomResourcesFixture.put(fixture, GADGETS, "ns/loaded", LONG_TEXT);
-    fixture.store.serve(List.of(stored(GADGETS, new OtherVersion())));
+    fixture.serve(List.of(stored(GADGETS, new OtherVersion())));
     CustomResourcesFixture.put(fixture, GADGETS, "ns/watched", LONG_TEXT);
 
     for (String key : List.of("ns/loaded", "ns/watched")) {
@@ -166,9 +166,9 @@ class FileValuesTest {
     List<StoredResource> gadgets = List.of(stored(GADGETS));
 
     failLoad(load);
-    assertThatThrownBy(() -> fixture.store.serve(gadgets)).isInstanceOf(UncheckedIOException.class);
+    assertThatThrownBy(() -> fixture.serve(gadgets)).isInstanceOf(UncheckedIOException.class);
 
-    fixture.store.serve(gadgets);
+    fixture.serve(gadgets);
     assertThat(CustomResourcesFixture.list(fixture, GADGETS)).containsExactly("ns/a=one");
   }
 
@@ -187,7 +187,7 @@ class FileValuesTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void aChangeWhoseFileFailsIsAppliedLater(int load) throws Exception {
-    fixture.store.serve(List.of(stored(GADGETS, new OtherVersion())));
+    fixture.serve(List.of(stored(GADGETS, new OtherVersion())));
     try (Watcher watcher = fixture.store.watch(GADGETS, "", _ -> true, NOW, soon())) {
       failLoad(load);
       long first = CustomResourcesFixture.put(fixture, GADGETS, "ns/a", "one");

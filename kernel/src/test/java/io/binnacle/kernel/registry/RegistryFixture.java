@@ -1,5 +1,7 @@
 package io.binnacle.kernel.registry;
 
+import io.binnacle.spi.storage.StorageException;
+import java.util.Collection;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -35,12 +37,18 @@ public final class RegistryFixture implements AutoCloseable {
 
   public final InterceptedBackend backend = new InterceptedBackend();
   final ObjectStore store;
+  private final ServedNames served = new ServedNames();
   private final MetricRegistry metricRegistry = new MetricRegistry();
   private final StorageMetrics metrics = new StorageMetrics(metricRegistry);
 
   public RegistryFixture() throws Exception {
     backend.start();
     store = another();
+  }
+
+  /// Serves exactly these resources besides the gizmos.
+  void serve(Collection<StoredResource> resources) throws StorageException {
+    store.replace(served.changeTo(resources, StoredResource::definition));
   }
 
   /// A second object store over the same store, as of another server.

@@ -1,5 +1,10 @@
 package io.binnacle.customresources;
 
+import io.binnacle.kernel.registry.ResourceSnapshot;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apis.apiextensions.CrdAssessment;
 import io.binnacle.controllermanager.ServerController;
 import io.binnacle.controllermanager.client.LoopbackClient;
@@ -28,7 +33,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +63,13 @@ public final class CrdStatusController implements ServerController {
   private final ResourceDefinition crdResource;
 
   /// The stored CRDs that this controller has read, by name.
-  private final Map<String, KnownCrd> knownCrds = new HashMap<>();
+  private final NavigableMap<GroupResource, KnownCrd> knownCrds = new TreeMap<>();
+
+  /// The names of the CRDs that have changed or are not settled.
+  private final Set<String> pending = ConcurrentHashMap.newKeySet();
+
+  /// Whether `pending` has been kept since all CRDs were last read.
+  private boolean isPendingComplete;
 
   /// The CRDs that were served although the write that established them failed, by name and with
   /// that status. Clients may have used them, so they keep their names after a change.
@@ -121,7 +131,8 @@ public final class CrdStatusController implements ServerController {
   public void subscribe(ReconcileQueue queue) {
     // A CRD may become established only once this server serves it.
     served.onChange(
-        () -> {
+        changed -> {
+          pending.addAll(changed);
           isRoundOutdated = true;
           queue.add(ALL);
         });
@@ -131,6 +142,8 @@ public final class CrdStatusController implements ServerController {
   @Override
   public Outcome reconcile(ObjectKey key) throws InterruptedException {
     if (!isLeader.getAsBoolean()) {
+      isPendingComplete = false;
+      pending.clear();
       return Outcome.DONE;
     }
     isRoundOutdated = false;
@@ -157,34 +170,54 @@ public final class CrdStatusController implements ServerController {
   ///
   /// @return the CRDs that may need an update
   private List<Unsettled> findUnsettled() {
-    List<Unsettled> unsettled = new ArrayList<>();
-    Set<String> existing = new HashSet<>();
-    for (ObjectVersion version :
-        store
-            .snapshot(crdResource, new ListVersion.Any(), Deadline.usual())
-            .in(ObjectStore.ALL_NAMESPACES)) {
-      String name = version.key().name();
-      existing.add(name);
-      KnownCrd current = knownCrds.get(name);
-      if (current == null || current.revision() < version.revision()) {
-        ObjectValue withoutSchemas =
-            served
-                .withoutSchemas(name, version.revision())
-                .orElseGet(() -> CachedCrd.readWithoutSchemas(version));
-        Optional<SchemaAssessment> assessment =
-            current == null ? Optional.empty() : current.assessment();
-        current =
-            new KnownCrd(version.revision(), withoutSchemas, assessment, /* settled= */ false);
-        knownCrds.put(name, current);
-      }
-      if (!current.settled()) {
-        unsettled.add(new Unsettled(version, current));
-      }
+    if (!isPendingComplete) {
+      storedCrds().in(ObjectStore.ALL_NAMESPACES).forEach(crd -> pending.add(crd.key().name()));
+      knownCrds.values().forEach(crd -> pending.add(Metadata.name(crd.withoutSchemas())));
+      isPendingComplete = true;
     }
-    knownCrds.keySet().retainAll(existing);
-    servedAhead.keySet().retainAll(existing);
+    List<String> names = pending.stream().sorted().toList();
+    // Before the snapshot, so that a later change adds its name again.
+    names.forEach(pending::remove);
+    List<Unsettled> unsettled = new ArrayList<>();
+    try {
+      ResourceSnapshot stored = storedCrds();
+      for (String name : names) {
+        read(name, stored).filter(crd -> !crd.known().settled()).ifPresent(unsettled::add);
+      }
+    } catch (RuntimeException unavailable) {
+      pending.addAll(names);
+      throw unavailable;
+    }
+    unsettled.forEach(crd -> pending.add(crd.version().key().name()));
     unsettled.sort(Comparator.comparing(crd -> crd.known().isEstablished()));
     return unsettled;
+  }
+
+  private ResourceSnapshot storedCrds() {
+    return store.snapshot(crdResource, new ListVersion.Any(), Deadline.usual());
+  }
+
+  /// Updates what is known of a CRD, and returns it unless it was deleted.
+  private Optional<Unsettled> read(String name, ResourceSnapshot stored) {
+    GroupResource resource = GroupResource.parse(name);
+    ObjectVersion version = stored.get(new ObjectKey("", name)).orElse(null);
+    if (version == null) {
+      knownCrds.remove(resource);
+      servedAhead.remove(name);
+      return Optional.empty();
+    }
+    KnownCrd current = knownCrds.get(resource);
+    if (current == null || current.revision() < version.revision()) {
+      ObjectValue withoutSchemas =
+          served
+              .withoutSchemas(name, version.revision())
+              .orElseGet(() -> CachedCrd.readWithoutSchemas(version));
+      Optional<SchemaAssessment> assessment =
+          current == null ? Optional.empty() : current.assessment();
+      current = new KnownCrd(version.revision(), withoutSchemas, assessment, /* settled= */ false);
+      knownCrds.put(resource, current);
+    }
+    return Optional.of(new Unsettled(version, current));
   }
 
   private static boolean isEstablished(ObjectValue crd) {
@@ -218,7 +251,7 @@ public final class CrdStatusController implements ServerController {
             isCurrent ? before.withStatusOf(updated) : before.withoutSchemas(),
             Optional.of(assessment),
             isCurrent && isEstablished(updated));
-    knownCrds.put(version.key().name(), now);
+    knownCrds.put(GroupResource.parse(version.key().name()), now);
   }
 
   /// Updates the status of a CRD.
@@ -362,17 +395,13 @@ public final class CrdStatusController implements ServerController {
     return Conditions.has(crd, condition) ? crd : Conditions.with(crd, condition, now);
   }
 
-  /// Returns the known CRDs of a group. Their names end with the name of the group.
   private List<ObjectValue> crdsOf(String group) {
-    String end = "." + group;
-    List<ObjectValue> found = new ArrayList<>();
-    knownCrds.forEach(
-        (name, crd) -> {
-          if (name.endsWith(end)) {
-            found.add(crd.withoutSchemas());
-          }
-        });
-    return found;
+    return knownCrds
+        .subMap(GroupResource.startOf(group), GroupResource.endOf(group))
+        .values()
+        .stream()
+        .map(KnownCrd::withoutSchemas)
+        .toList();
   }
 
   private static Optional<Condition> approvalCondition(AnyObject crd) {

@@ -92,7 +92,7 @@ public final class InstanceDeletionController implements ServerController {
 
   @Override
   public void subscribe(ReconcileQueue queue) {
-    served.onChange(() -> addTerminating(queue));
+    served.onChange(_ -> addTerminating(queue));
   }
 
   @Override

@@ -1,8 +1,12 @@
 package io.binnacle.customresources;
 
+import static java.util.stream.Collectors.toMap;
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Consumer;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
-import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
 import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.operation.Metadata;
@@ -30,15 +34,12 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.views.AnyObject;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -60,18 +61,12 @@ public final class ServedCrds {
   /// How long a request waits until this server serves a CRD that has just been written.
   private static final Duration LONGEST_LAG = Duration.ofSeconds(1);
 
-  /// Resources of one group and version are sorted by name, and the newest version comes first.
-  public static final Comparator<GroupVersionResource> DISCOVERY_ORDER =
-      Comparator.comparing(GroupVersionResource::group)
-          .thenComparing(GroupVersionResource::version, ApiVersionOrder.NEWEST_LAST.reversed())
-          .thenComparing(GroupVersionResource::resource);
-
   private final LiveCatalog catalog;
   private final ObjectStore store;
   private final CustomResourceConverterFactory converters;
   private final Plugins plugins;
   private final ResourceDefinition crdResource;
-  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<List<String>>> listeners = new CopyOnWriteArrayList<>();
 
   /// The groups of the enabled built-in resources with their versions. No request reaches a custom
   /// resource in these versions.
@@ -86,16 +81,12 @@ public final class ServedCrds {
   /// The newest CRDs, by name. Guarded by `servingLock`.
   private final Map<String, ServedCrd> newestByName = new HashMap<>();
 
-  /// The resources of these CRDs. Guarded by `servingLock`.
-  private final SortedMap<GroupVersionResource, CustomResource> resources =
-      new TreeMap<>(DISCOVERY_ORDER);
+  /// The resources that the catalog has, by the name of their CRD. Guarded by `servingLock`.
+  private final Map<String, List<CustomResource>> inCatalog = new HashMap<>();
 
-  /// The resources that the catalog has. Guarded by `servingLock`.
-  private List<CustomResource> catalogResources = List.of();
-
-  /// Whether the resources have changed since the store and the catalog got them. Guarded by
-  /// `servingLock`.
-  private boolean resourcesChanged = true;
+  /// The names of the CRDs whose resources have changed since the store and the catalog got them.
+  /// Guarded by `servingLock`.
+  private final Set<String> withChangedResources = new HashSet<>();
 
   /// The names of the CRDs that have changed since [#serve] was called. Guarded by `servingLock`.
   private final Set<String> changedNames = new HashSet<>();
@@ -173,9 +164,8 @@ public final class ServedCrds {
   public interface Plugins {
     PluginOperations operationsOf(GroupVersionResource resource);
 
-    /// Replaces the custom resources of the catalog by these, which are in [#DISCOVERY_ORDER], and
-    /// the plugins' own.
-    void serve(List<CustomResource> ofCrds);
+    /// Replaces all versions of some CRDs' resources in the catalog.
+    void serve(Map<GroupResource, List<CustomResource>> changed);
   }
 
   public ServedCrds(
@@ -321,8 +311,7 @@ public final class ServedCrds {
     changedNames.add(name);
     ServedCrd removed = newestByName.remove(name);
     if (removed != null && removed.hasResources()) {
-      removed.resources().forEach(resource -> resources.remove(resource.definition().address()));
-      resourcesChanged = true;
+      withChangedResources.add(name);
     }
   }
 
@@ -352,11 +341,7 @@ public final class ServedCrds {
     }
     ServedCrd current = now.isTerminating() ? now.asTerminating() : now;
     if (before == null ? current.hasResources() : !before.hasSameResources(current)) {
-      remove(name);
-      current
-          .resources()
-          .forEach(resource -> resources.put(resource.definition().address(), resource));
-      resourcesChanged = true;
+      withChangedResources.add(name);
     }
     newestByName.put(name, current);
     changedNames.add(name);
@@ -414,11 +399,40 @@ public final class ServedCrds {
         || builtInGroups.getOrDefault(address.group(), List.of()).contains(address.version());
   }
 
-  /// Replaces the custom resources of the catalog, unless it has exactly these.
-  private void replaceInCatalog(List<CustomResource> next) {
-    if (!next.equals(catalogResources)) {
-      plugins.serve(next);
-      catalogResources = next;
+  private List<CustomResource> newestResources(String name) {
+    return Optional.ofNullable(newestByName.get(name)).map(ServedCrd::resources).orElse(List.of());
+  }
+
+  /// Returns the versions that the catalog has, and that the newest CRD has too in any form.
+  private List<CustomResource> remainingResources(String name) {
+    List<GroupVersionResource> newest =
+        newestResources(name).stream().map(each -> each.definition().address()).toList();
+    return inCatalog.getOrDefault(name, List.of()).stream()
+        .filter(resource -> newest.contains(resource.definition().address()))
+        .toList();
+  }
+
+  private List<StoredResource> cachedResources(String name) {
+    // The objects must be deleted even if this version is not served. If it is served, both share
+    // one cache.
+    Optional<CustomResource> forDeletion =
+        Optional.ofNullable(newestByName.get(name))
+            .filter(ServedCrd::isTerminating)
+            .flatMap(ServedCrd::deletionResource);
+    return Stream.concat(newestResources(name).stream(), forDeletion.stream())
+        .map(StoredResource::of)
+        .toList();
+  }
+
+  private <T> Map<GroupResource, List<T>> ofChangedCrds(Function<String, List<T>> versionsOf) {
+    return withChangedResources.stream().collect(toMap(GroupResource::parse, versionsOf));
+  }
+
+  private void replaceInCatalog(Function<String, List<CustomResource>> versionsOf) {
+    plugins.serve(ofChangedCrds(versionsOf));
+    for (String name : withChangedResources) {
+      List<CustomResource> versions = versionsOf.apply(name);
+      inCatalog.compute(name, (_, _) -> versions.isEmpty() ? null : versions);
     }
   }
 
@@ -432,30 +446,18 @@ public final class ServedCrds {
         terminating.remove(name);
       }
     }
-    if (resourcesChanged) {
-      List<StoredResource> cached = new ArrayList<>();
-      resources.values().forEach(resource -> cached.add(StoredResource.of(resource)));
-      // The objects must be deleted even if this version is not served. If it is served, both share
-      // one cache.
-      for (String name : terminating) {
-        Optional.ofNullable(newestByName.get(name))
-            .flatMap(ServedCrd::deletionResource)
-            .map(StoredResource::of)
-            .ifPresent(cached::add);
-      }
+    if (!withChangedResources.isEmpty()) {
       // Paths are removed before the store drops their objects, and added after it has loaded them,
       // so that no request finds a path without objects.
-      replaceInCatalog(
-          catalogResources.stream()
-              .filter(resource -> resources.containsKey(resource.definition().address()))
-              .toList());
-      store.serve(cached);
-      replaceInCatalog(List.copyOf(resources.values()));
-      resourcesChanged = false;
+      replaceInCatalog(this::remainingResources);
+      store.replace(ofChangedCrds(this::cachedResources));
+      replaceInCatalog(this::newestResources);
+      withChangedResources.clear();
     }
     for (String name : changedNames) {
       served.compute(name, (_, _) -> newestByName.get(name));
     }
+    List<String> changed = List.copyOf(changedNames);
     changedNames.clear();
     changeLock.lock();
     try {
@@ -463,11 +465,11 @@ public final class ServedCrds {
     } finally {
       changeLock.unlock();
     }
-    listeners.forEach(Runnable::run);
+    listeners.forEach(listener -> listener.accept(changed));
   }
 
-  /// Adds a listener that is called when this server serves a change of any CRD.
-  void onChange(Runnable listener) {
+  /// Adds a listener that gets the names of CRDs when this server serves their change.
+  void onChange(Consumer<List<String>> listener) {
     listeners.add(listener);
   }
 

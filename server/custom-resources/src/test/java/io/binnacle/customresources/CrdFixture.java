@@ -2,6 +2,8 @@ package io.binnacle.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apis.engine.EngineFixture;
 import io.binnacle.clients.http.Dialer;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
@@ -224,8 +226,8 @@ final class CrdFixture implements AutoCloseable {
     }
 
     @Override
-    public void serve(List<CustomResource> ofCrds) {
-      engine.catalog.replaceCustomResources(ofCrds);
+    public void serve(Map<GroupResource, List<CustomResource>> changed) {
+      engine.catalog.replace(changed);
     }
   }
 }

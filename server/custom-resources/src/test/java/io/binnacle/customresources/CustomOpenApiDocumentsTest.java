@@ -2,6 +2,7 @@ package io.binnacle.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.kernel.registry.ServedNames;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.codec.YamlReader;
@@ -44,6 +45,12 @@ class CustomOpenApiDocumentsTest {
   private static final DiscoveryHandler DISCOVERY =
       new DiscoveryHandler(CATALOG, () -> RemoteApis.NONE, () -> "127.0.0.1:6443");
 
+  private static final ServedNames SERVED = new ServedNames();
+
+  private static void serve(List<CustomResource> resources) {
+    CATALOG.replace(SERVED.changeTo(resources, CustomResource::definition));
+  }
+
   private static void serve(ObjectValue... definitions) {
     List<CustomResource> resources = new ArrayList<>();
     for (ObjectValue definition : definitions) {
@@ -54,7 +61,7 @@ class CustomOpenApiDocumentsTest {
               (objects, apiVersion, deadline) -> objects);
       versions.served().forEach(version -> resources.add(new CustomResource(versions, version)));
     }
-    CATALOG.replaceCustomResources(resources);
+    serve(resources);
   }
 
   private static RawRequest request(String address, Map<String, List<String>> headers) {
@@ -205,8 +212,7 @@ class CustomOpenApiDocumentsTest {
     CrdVersions versions =
         new CrdVersions(
             KubernetesRelease.DEFAULT.version(), definition, (objects, _, _) -> objects);
-    CATALOG.replaceCustomResources(
-        List.of(new CustomResource(versions, versions.served().getFirst())));
+    serve(List.of(new CustomResource(versions, versions.served().getFirst())));
     assertThat(openApi("/openapi/v2").object("definitions").orElseThrow().names())
         .contains("com.example.tools.v1.Widget", "com.example.tools.v1.WidgetList")
         .doesNotContain("com.example.tools.v1.");

@@ -1,5 +1,6 @@
 package io.binnacle.discovery;
 
+import io.binnacle.kernel.exchange.ContentBody;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -22,7 +23,7 @@ record EntityTag(String hash) {
     boolean unchanged = request.headers().first("if-none-match").filter(this::matches).isPresent();
     return unchanged
         ? new Response.Content(304, contentType, headers, List.of())
-        : new Response.Content(200, contentType, headers, body.get());
+        : new Response.Content(200, contentType, headers, ContentBody.Chunks.repeated(body.get()));
   }
 
   /// Returns whether an `If-None-Match` header has this tag or `*`.

@@ -145,9 +145,8 @@ final class ResponseWriter {
     ContentBody body = content.body();
     GzipEncoder gzip = new GzipEncoder();
     GzipEncoder.begin(output);
-    // A document with an ETag, such as OpenAPI's, is the same for many requests.
-    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _)
-        && content.headers().stream().anyMatch(header -> header.name().equals("ETag"))) {
+    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _, boolean isRepeated)
+        && isRepeated) {
       for (byte[] chunk : chunks) {
         gzip.compressShared(chunk, output);
       }
@@ -166,7 +165,8 @@ final class ResponseWriter {
   }
 
   private static void writePlain(ContentBody body, HttpOutput output) throws IOException {
-    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _) && chunks.size() == 1) {
+    if (body instanceof ContentBody.Chunks(List<byte[]> chunks, var _, var _)
+        && chunks.size() == 1) {
       output.sendContent(ByteBuffer.wrap(chunks.getFirst()));
       return;
     }

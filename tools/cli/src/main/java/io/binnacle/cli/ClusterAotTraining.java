@@ -1,5 +1,6 @@
 package io.binnacle.cli;
 
+import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
@@ -11,8 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +53,8 @@ final class ClusterAotTraining {
     command.add("--name=" + name);
     command.add("--data-dir=" + work.resolve(name));
     command.add("--plugins-dir=" + Files.createDirectories(work.resolve("no-plugins")));
-    command.add("--secure-port=" + freePort());
-    command.add("--peer-port=" + freePort());
+    command.add("--secure-port=" + AotTraining.freePort());
+    command.add("--peer-port=" + AotTraining.freePort());
     command.addAll(entrance);
     CompletableFuture<BinnacleServer> ready = new CompletableFuture<>();
     CommandLineInterface commands =
@@ -84,12 +83,6 @@ final class ClusterAotTraining {
   private static CommandLineInterface commands(PrintStream out, ServerStarter starter) {
     return new CommandLineInterface(
         new CommandEnvironment(out, System.err, Map.of(), JarLocation.folder()), starter);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   /// Creates objects in JSON, as kubectl does, and updates them in protobuf, as kubelets do.

@@ -1,5 +1,6 @@
 package io.binnacle.apis.engine;
 
+import io.binnacle.kernel.registry.ServedNames;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.KubernetesApi;
@@ -50,6 +51,8 @@ import java.util.concurrent.CompletableFuture;
 /// The engine with the built-in kinds, over a store in memory.
 public final class EngineFixture extends EngineClient implements AutoCloseable {
   public static final ResourceCatalog CATALOG = BuiltInApis.catalog();
+
+  private final ServedNames served = new ServedNames();
 
   /// The resources that this engine serves.
   public final LiveCatalog catalog;
@@ -166,8 +169,9 @@ public final class EngineFixture extends EngineClient implements AutoCloseable {
 
   /// Serves custom resources.
   public void serve(List<? extends ServedResource> customResources) throws Exception {
-    store.serve(customResources.stream().map(StoredResource::of).toList());
-    catalog.replaceCustomResources(customResources);
+    List<StoredResource> stored = customResources.stream().map(StoredResource::of).toList();
+    store.replace(served.changeTo(stored, StoredResource::definition));
+    catalog.replace(served.changeTo(customResources, ServedResource::definition));
   }
 
   @Override

@@ -60,7 +60,8 @@ final class ResponseDecoder {
   }
 
   private static ObjectValue decodeOwn(Response.Content response) throws ApiFailure {
-    if (response.body() instanceof ContentBody.Chunks(var _, var object) && object.isPresent()) {
+    if (response.body() instanceof ContentBody.Chunks(var _, var object, var _)
+        && object.isPresent()) {
       return object.get().get();
     }
     RequestMemory memory = RequestMemory.current();

@@ -1,5 +1,8 @@
 package io.binnacle.customresources.plugin;
 
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apis.apiextensions.PluginConversion;
 import io.binnacle.customresources.CustomResource;
 import io.binnacle.customresources.PluginOperations;
@@ -20,8 +23,6 @@ import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,11 +44,14 @@ public final class PluginApis implements ServedCrds.Plugins {
   private final Map<GroupVersionResource, PluginOperations> subresources = new HashMap<>();
   private final Map<String, CustomResourceConverter> converters = new HashMap<>();
 
-  // Guarded by this.
-  private List<CustomResource> ofCrds = List.of();
-  private List<CustomResource> served = List.of();
+  /// The resources of CRDs that have any. Guarded by this.
+  private final NavigableMap<GroupResource, List<CustomResource>> ofCrds = new TreeMap<>();
 
   private record Computed(String extension, List<CustomResource> versions) {
+    GroupResource name() {
+      return GroupResource.of(address(versions.getFirst()));
+    }
+
     boolean isHiddenBy(CustomResource ofCrd) {
       ResourceDefinition own = versions.getFirst().definition();
       ResourceDefinition other = ofCrd.definition();
@@ -139,27 +143,28 @@ public final class PluginApis implements ServedCrds.Plugins {
   }
 
   @Override
-  public synchronized void serve(List<CustomResource> ofCrds) {
-    this.ofCrds = ofCrds;
-    update();
+  public synchronized void serve(Map<GroupResource, List<CustomResource>> changed) {
+    ofCrds.putAll(changed);
+    changed.keySet().forEach(name -> ofCrds.remove(name, List.of()));
+    Map<GroupResource, List<CustomResource>> next = new HashMap<>(changed);
+    for (Computed resource : computed) {
+      if (!ofCrds.containsKey(resource.name())) {
+        next.put(resource.name(), mustYield(resource) ? List.of() : resource.versions());
+      }
+    }
+    engine.catalog().replace(next);
   }
 
   /// Serves the computed resources that need not yield.
-  public synchronized void update() {
-    List<CustomResource> all = new ArrayList<>(ofCrds);
-    for (Computed resource : computed) {
-      if (ofCrds.stream().noneMatch(resource::isHiddenBy)
-          && resource.versions().stream().map(PluginApis::address).noneMatch(mayBeAggregated)) {
-        all.addAll(resource.versions());
-      }
-    }
-    if (all.size() > ofCrds.size()) {
-      all.sort(Comparator.comparing(PluginApis::address, ServedCrds.DISCOVERY_ORDER));
-    }
-    if (!all.equals(served)) {
-      served = all;
-      engine.catalog().replaceCustomResources(all);
-    }
+  public void update() {
+    serve(Map.of());
+  }
+
+  private boolean mustYield(Computed resource) {
+    String group = resource.name().group();
+    return resource.versions().stream().map(PluginApis::address).anyMatch(mayBeAggregated)
+        || ofCrds.subMap(GroupResource.startOf(group), GroupResource.endOf(group)).values().stream()
+            .anyMatch(versions -> resource.isHiddenBy(versions.getFirst()));
   }
 
   private static GroupVersionResource address(CustomResource resource) {
@@ -168,7 +173,8 @@ public final class PluginApis implements ServedCrds.Plugins {
 
   public synchronized Set<Mismatch> mismatches() {
     Set<Mismatch> found = new LinkedHashSet<>();
-    for (CustomResource resource : ofCrds) {
+    for (List<CustomResource> versions : ofCrds.values()) {
+      CustomResource resource = versions.getFirst();
       ObjectValue crd = resource.customResourceDefinition().orElseThrow().withoutSchemas();
       String name = Metadata.name(crd);
       boolean isSelected = PluginConversion.isSelectedBy(crd);

@@ -1,5 +1,9 @@
 package io.binnacle.cli.jvm;
 
+import java.net.ServerSocket;
+import java.net.InetAddress;
+import java.io.IOException;
+
 /// The kinds of servers for which there is an AOT cache, and how each is trained.
 public enum AotTraining {
   /// The optimizing compiler uses the execution counts in the cache, which take many rounds.
@@ -19,6 +23,13 @@ public enum AotTraining {
 
   static AotTraining of(boolean isEphemeral) {
     return isEphemeral ? EPHEMERAL : DURABLE;
+  }
+
+  /// Returns a port for a server in training, which is free on the loopback address.
+  public static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
   }
 
   /// How often the requests are repeated.

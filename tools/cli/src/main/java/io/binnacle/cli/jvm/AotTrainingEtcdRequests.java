@@ -10,9 +10,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.tls.ClientTls.Credentials;
 import io.binnacle.tls.TlsClient;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +30,7 @@ final class AotTrainingEtcdRequests {
   private final int port;
 
   AotTrainingEtcdRequests() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
-      port = free.getLocalPort();
-    }
+    port = AotTraining.freePort();
   }
 
   String serverFlag() {
