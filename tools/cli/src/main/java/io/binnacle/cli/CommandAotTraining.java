@@ -24,7 +24,7 @@ public final class CommandAotTraining {
           "cluster list -o json",
           "status",
           "kubeconfig create --user ann --output ~/kubeconfig",
-          "backup ~/backup --key-file ~/key",
+          "backup ~/backup --key-file ~/key --context default",
           "restore ~/backup --key-file ~/key --data-dir ~/restored",
           "export ~/snapshot",
           "history node/hollow-0",
