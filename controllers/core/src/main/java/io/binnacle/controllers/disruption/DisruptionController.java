@@ -2,6 +2,7 @@ package io.binnacle.controllers.disruption;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.controllers.common.SelectorIndex;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.kinds.meta.Selectors;
 import io.binnacle.kinds.pod.Pods;
@@ -37,6 +38,7 @@ import java.util.Optional;
 /// be evicted.
 public final class DisruptionController implements TypedController {
   private final TypedInformer<PodDisruptionBudget> budgets;
+  private final SelectorIndex<PodDisruptionBudget> budgetsByLabel;
   private final TypedInformer<Pod> pods;
   private final PodsByLabel podsByLabel;
   private final WorkloadScales scales;
@@ -44,6 +46,7 @@ public final class DisruptionController implements TypedController {
 
   public DisruptionController(PluginContext context) {
     this.budgets = TypedInformer.of(context, PodDisruptionBudget.TYPE);
+    this.budgetsByLabel = new SelectorIndex<>(budgets, DisruptionController::selector);
     this.pods = TypedInformer.of(context, Pod.TYPE);
     this.podsByLabel = new PodsByLabel(pods);
     this.scales = new WorkloadScales(context);
@@ -89,10 +92,7 @@ public final class DisruptionController implements TypedController {
 
   /// Returns the budgets that select a pod.
   private List<ObjectKey> budgetsOf(Pod pod) {
-    return budgets.list(pod.namespace()).stream()
-        .filter(budget -> selector(budget).selects(pod.json()))
-        .map(PodDisruptionBudget::key)
-        .toList();
+    return budgetsByLabel.selecting(pod).stream().map(PodDisruptionBudget::key).sorted().toList();
   }
 
   private static LabelSelector selector(PodDisruptionBudget budget) {
