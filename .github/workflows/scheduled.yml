@@ -24,7 +24,7 @@ jobs:
       suites: >-
         ["amplification", "api-differential", "benchmarks", "charts", "controller-runtime", "differential", "docs", "e2e",
         "e2e-hollow-nodes", "e2e-kubemark", "envtest", "fuzz", "guided-fuzz", "integration", "kubectl-cmd",
-        "planted-bugs", "published-crds", "soak", "upstream-components", "validate-charts", "validation"]
+        "planted-bugs", "published-crds", "rehearse", "soak", "upstream-components", "validate-charts", "validation"]
 
   weekly-latest:
     name: Weekly, Kubernetes 1.37

@@ -107,6 +107,10 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>undelete</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>process</artifactId>
     </dependency>
     <dependency>
@@ -124,6 +128,10 @@
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>validate</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>rehearse</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -142,11 +142,11 @@ public final class ServerJvm {
         || arguments[0].startsWith("-")
         || arguments[0].equals("dev")
         || arguments[0].equals("server")
-        || validates(arguments);
+        || checksWithServer(arguments);
   }
 
-  private static boolean validates(String... arguments) {
-    return arguments.length > 1 && arguments[0].equals("validate");
+  private static boolean checksWithServer(String... arguments) {
+    return arguments.length > 1 && Arrays.asList("rehearse", "validate").contains(arguments[0]);
   }
 
   /**
@@ -268,7 +268,7 @@ public final class ServerJvm {
   public boolean isShortLived(String... arguments) {
     List<String> argumentList = Arrays.asList(arguments);
     return hostsTests(arguments)
-        || validates(arguments)
+        || checksWithServer(arguments)
         || argumentList.contains("--ephemeral")
         || argumentList.contains("--ephemeral=true")
         || ("true".equalsIgnoreCase(environment.get("BINNACLE_EPHEMERAL"))

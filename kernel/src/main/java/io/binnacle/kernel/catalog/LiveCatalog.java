@@ -1,9 +1,9 @@
 package io.binnacle.kernel.catalog;
 
-import java.util.Map;
 import io.binnacle.kernel.resource.GroupResource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,10 @@
 package io.binnacle.kernel.catalog;
 
-import io.binnacle.apimachinery.name.ApiVersionOrder;
-import io.binnacle.apimachinery.lazy.Lazy;
 import io.binnacle.apimachinery.collection.PersistentTree;
-import java.util.Comparator;
-import io.binnacle.kernel.resource.GroupResource;
+import io.binnacle.apimachinery.lazy.Lazy;
+import io.binnacle.apimachinery.name.ApiVersionOrder;
 import io.binnacle.apimachinery.schema.SchemaSet;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -13,6 +12,7 @@ import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

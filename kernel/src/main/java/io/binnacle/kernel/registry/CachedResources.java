@@ -1,20 +1,20 @@
 package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.collection.PersistentTree;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The caches of all resources. Finds the cache of a resource, and the caches that hold the object
 /// of a storage key. Immutable.

@@ -1,10 +1,8 @@
 package io.binnacle.kernel.registry;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.metrics.StorageMetrics;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.trace.Latency;
@@ -19,7 +17,9 @@ import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.storage.Store;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.metrics.StorageMetrics.CacheState;
 import io.binnacle.kernel.registry.ResourceCache.Update;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ServerTime.StoreProgress;
 import io.binnacle.spi.model.GroupVersionResource;

@@ -1,7 +1,5 @@
 package io.binnacle.kernel.registry;
 
-import io.binnacle.spi.storage.StorageException;
-import java.util.Collection;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.catalog.MadeUpResource;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -14,11 +12,13 @@ import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.storage.Deadline;
+import io.binnacle.spi.storage.StorageException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -119,13 +119,24 @@ public final class BinnacleServer implements AutoCloseable {
   /// @throws StartException when it cannot start, or when the store cannot be copied
   public BinnacleServer fork(ServerEnvironment forkEnvironment)
       throws StartException, InterruptedException {
+    return prepareFork(forkEnvironment).start();
+  }
 
+  /// A fork whose store is copied, and that costs nothing more until it is started, at most once.
+  @FunctionalInterface
+  public interface PreparedFork {
+    BinnacleServer start() throws StartException, InterruptedException;
+  }
+
+  /// Returns a [fork][#fork(ServerEnvironment)] with the present objects, to start later.
+  public PreparedFork prepareFork(ServerEnvironment forkEnvironment) throws StartException {
+    ServerOptions options = parts.options();
     ServerOrigin copy =
         new ServerOrigin.Fork(
             parts.keys(),
             forkStore(forkEnvironment.time()),
             HashTables.copyOf(localProcesses().redirects()));
-    return start(parts.options(), plugins, forkEnvironment, copy);
+    return () -> start(options, plugins, forkEnvironment, copy);
   }
 
   /// Starts a server on a copy of this one's store, as a restart with other options and plugins

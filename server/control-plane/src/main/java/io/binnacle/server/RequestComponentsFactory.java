@@ -35,6 +35,7 @@ import io.binnacle.server.authorization.AuthorizationMetrics;
 import io.binnacle.server.authorization.ConfiguredAuthorizers;
 import io.binnacle.server.authorization.ControllerAccount;
 import io.binnacle.server.authorization.StartupHealthAuthorizer;
+import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.extension.Extensions;
 import io.binnacle.server.health.ObjectStoreHealthChecks;
 import io.binnacle.server.health.ServerHealth;
@@ -60,6 +61,9 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.audit.AuditSink;
 import io.binnacle.spi.authorization.Authorizer;
 import io.binnacle.tls.ClientCertificates;
+import io.binnacle.undelete.ObjectRestorer;
+import io.binnacle.undelete.ScheduledCopies;
+import io.binnacle.undelete.UndeleteHandler;
 import java.time.Clock;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -67,6 +71,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -163,6 +168,7 @@ final class RequestComponentsFactory {
     Dashboard dashboard =
         new Dashboard(
             store::dashboard, api::enabledCatalog, authorization, impersonation, runtime.clock());
+    CompletableFuture<RequestPipeline> finished = new CompletableFuture<>();
     RequestPipeline pipeline =
         new RequestPipeline(
             authentication,
@@ -174,7 +180,7 @@ final class RequestComponentsFactory {
                 RequestComponents.SELF),
             List.of(store::answerJoinRequest),
             aggregation,
-            ownPaths(aggregation, dashboard, limits, port),
+            ownPaths(aggregation, dashboard, undelete(authorization, finished::join), limits, port),
             api.catalog(),
             runtime.metrics(),
             new AuditIds(runtime.random()),
@@ -191,6 +197,7 @@ final class RequestComponentsFactory {
                 runtime.random()),
             options.connections().requestTimeout(),
             runtime.time());
+    finished.complete(pipeline);
     extensions.connect(authorization, pipeline);
     return new RequestComponents(
         keys,
@@ -221,7 +228,11 @@ final class RequestComponentsFactory {
   }
 
   private List<PathHandler> ownPaths(
-      ApiAggregator aggregation, Dashboard dashboard, RequestLimits limits, IntSupplier port) {
+      ApiAggregator aggregation,
+      Dashboard dashboard,
+      UndeleteHandler undelete,
+      RequestLimits limits,
+      IntSupplier port) {
     OpenApiHandler openApi =
         new OpenApiHandler(
             api.builtIn().enabled(), api::enabledCatalog, aggregation::remoteApis, runtime.clock());
@@ -240,6 +251,7 @@ final class RequestComponentsFactory {
         new IssuerDiscovery(options.tokens(), keys.tokenSigner(), authority),
         new IdentityHandler(ServerNames.clusterName(), authority).routes(),
         dashboard.routes(),
+        undelete.routes(),
         new ComponentsHandler(runtime.featureMetrics().workQueues(), extensions.plugins()).routes(),
         new LoadHandler(
                 runtime.metrics().requests(), () -> store.objectCounts(api.enabledCatalog()))
@@ -249,6 +261,21 @@ final class RequestComponentsFactory {
         new LocalProcessHandler(runtime, api.client(), api.traffic(), options.peers().isPresent())
             .routes(),
         store::answerOperatorRequest);
+  }
+
+  private UndeleteHandler undelete(
+      AuthorizationChain authorization, Supplier<RequestPipeline> pipeline) {
+    return new UndeleteHandler(
+        authorization,
+        () -> store.dashboard().changes(),
+        new ScheduledCopies(
+            options.maintenance().backups(),
+            storage.encryption(),
+            files -> OfflineEncryption.ofBackup(files, runtime.clock())),
+        new ObjectRestorer(
+            api::enabledCatalog,
+            api.objects(),
+            (user, request) -> pipeline.get().handleAs(user, request)));
   }
 
   private ServerHealth startHealthChecks() {

@@ -1,10 +1,7 @@
 package io.binnacle.customresources;
 
 import static java.util.stream.Collectors.toMap;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import io.binnacle.kernel.resource.GroupResource;
+
 import io.binnacle.apimachinery.features.OptionalApis;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.customresources.conversion.CustomResourceConverterFactory;
@@ -20,6 +17,7 @@ import io.binnacle.kernel.registry.ResourceVersions;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.registry.WatchEvent;
 import io.binnacle.kernel.registry.Watcher;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.time.ShutdownLogging;
 import io.binnacle.kinds.meta.Conditions;
@@ -45,6 +43,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

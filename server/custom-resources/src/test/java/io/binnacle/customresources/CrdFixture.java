@@ -2,8 +2,6 @@ package io.binnacle.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
-import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apis.engine.EngineFixture;
 import io.binnacle.clients.http.Dialer;
 import io.binnacle.clients.webhook.EndpointServiceResolver;
@@ -19,6 +17,7 @@ import io.binnacle.kernel.engine.EngineClient;
 import io.binnacle.kernel.metrics.MetricRegistry;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.spi.SpiException;
@@ -31,6 +30,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

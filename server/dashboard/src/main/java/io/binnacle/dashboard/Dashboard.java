@@ -113,7 +113,8 @@ public final class Dashboard {
   }
 
   private Problems.Overview problems(UserObjects objects, Query query) {
-    return Problems.find(objects, segment(query, "namespace"), clock.instant());
+    return Problems.find(
+        objects, segment(query, "namespace"), query.all("each").contains("true"), clock.instant());
   }
 
   private ObjectGraph.Graph graph(UserObjects objects, Query query) {

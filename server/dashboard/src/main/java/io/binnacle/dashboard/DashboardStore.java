@@ -1,5 +1,6 @@
 package io.binnacle.dashboard;
 
+import io.binnacle.dashboard.history.Deleters;
 import io.binnacle.dashboard.history.RetainedChanges;
 import io.binnacle.dashboard.history.RevisionTimes;
 import io.binnacle.dashboard.objects.ReadYourWrites;
@@ -17,8 +18,12 @@ public record DashboardStore(ObjectStore objects, ReadYourWrites writes, Retaine
       ObjectStore objects, StorageBackend storage, boolean limitsSecrets, Clock clock) {
     RevisionTimes times = new RevisionTimes(clock, () -> compactedRevision(storage));
     objects.onCommit(times::add);
+    Deleters deleters = new Deleters();
+    objects.onWritten((_, revision) -> deleters.written(revision));
     return new DashboardStore(
-        objects, new ReadYourWrites(objects), new RetainedChanges(storage, times, limitsSecrets));
+        objects,
+        new ReadYourWrites(objects),
+        new RetainedChanges(storage, times, deleters, limitsSecrets));
   }
 
   private static long compactedRevision(StorageBackend storage) {

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.dashboard.health.Health;
 import io.binnacle.dashboard.health.ObjectStatus;
+import io.binnacle.dashboard.history.Deleters;
 import io.binnacle.dashboard.history.RevisionHistory;
 import io.binnacle.dashboard.history.SecretDisplay;
 import io.binnacle.dashboard.pods.FailingContainer;
@@ -82,7 +83,7 @@ final class ObjectViews implements OperationDispatcher {
   public Response dispatch(OperationRequest request) {
     Optional<String> view = request.query().first(PARAMETER);
     if (view.isEmpty()) {
-      return next.dispatch(request);
+      return Deleters.during(request, next);
     }
     boolean isGet = request.verb() == Verb.GET;
     if (request.subresource().isEmpty()) {

@@ -6,6 +6,7 @@ import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +41,15 @@ public final class ClusterDump {
   }
 
   /// Returns the objects to load.
+  ///
+  /// @param keepsWebhooks whether the server answers in place of admission webhooks
   static List<ManifestObject> adapt(
-      List<ManifestObject> written, ResourceCatalog builtIn, Consumer<String> warnings) {
+      List<ManifestObject> written,
+      ResourceCatalog builtIn,
+      boolean keepsWebhooks,
+      Instant now,
+      Consumer<String> warnings) {
+    ExportTime export = ExportTime.of(written, now);
     ClusterDump dump = new ClusterDump(written, builtIn, warnings);
     List<ManifestObject> objects = new ArrayList<>();
     for (ManifestObject object : written) {
@@ -50,10 +58,10 @@ public final class ClusterDump {
       }
       if (!object.isExported()) {
         objects.add(object);
-      } else if (isAggregatedApi(object) || isWebhookConfiguration(object)) {
+      } else if (isAggregatedApi(object) || (isWebhookConfiguration(object) && !keepsWebhooks)) {
         warnings.accept(object + " is skipped: its backend belongs to the original cluster");
       } else if (!belongsToServers(object)) {
-        objects.add(object.with(dump.adapted(object)));
+        objects.add(object.with(dump.adapted(object, export)));
       }
     }
     List<ManifestObject> nodes = HollowCopies.missingNodes(objects);
@@ -63,7 +71,22 @@ public final class ClusterDump {
               .formatted(nodes.size(), FieldError.quote(nodes.getFirst().name())));
     }
     objects.addAll(nodes);
+    objects.addAll(HollowCopies.workloadFailures(written, export));
+    if (lacksFieldManagers(written)) {
+      warnings.accept(
+          "the exported objects have no managedFields, so server-side apply and Helm will report"
+              + " conflicts that the original cluster does not have; export them with"
+              + " --show-managed-fields");
+    }
     return objects;
+  }
+
+  /// Whether there are exported objects, and kubectl has omitted their `managedFields`.
+  public static boolean lacksFieldManagers(List<ManifestObject> objects) {
+    List<ManifestObject> exported = objects.stream().filter(ManifestObject::isExported).toList();
+    return !exported.isEmpty()
+        && exported.stream()
+            .allMatch(each -> each.value().at("metadata", "managedFields").isEmpty());
   }
 
   /// Returns the objects without those that are computed, or that describe the control plane from
@@ -111,13 +134,14 @@ public final class ClusterDump {
     };
   }
 
-  private ObjectValue adapted(ManifestObject object) {
+  private ObjectValue adapted(ManifestObject object, ExportTime export) {
     if (object.isCrd()) {
       return withoutConversionWebhook(object, withoutDeletion(object));
     }
     return switch (object.groupKind()) {
       case "Node" -> HollowCopies.node(object.value());
-      case "Pod" -> HollowCopies.pod(object.value());
+      case "Pod" -> HollowCopies.pod(object.value(), export);
+      case "PersistentVolumeClaim" -> HollowCopies.claim(object.value(), export);
       default -> object.value();
     };
   }

@@ -3,9 +3,12 @@ package io.binnacle.manifests;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kinds.node.HollowNodes;
+import io.binnacle.kinds.simulation.SimulatedVolumes;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import io.binnacle.views.core.v1.PersistentVolumeClaim;
+import io.binnacle.views.core.v1.Pod;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +21,6 @@ import java.util.stream.Collectors;
 /// Annotates exported Nodes and Pods so that hollow nodes keep them in their exported state.
 /// Without a kubelet, the Nodes would become unreachable and their Pods would be evicted.
 final class HollowCopies {
-  private static final String PREFIX = "binnacle.io/";
-  private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
-
   private HollowCopies() {}
 
   /// A Node that was not ready gets no kubelet, and so stays as it was. The annotation `exported`
@@ -36,49 +36,46 @@ final class HollowCopies {
         Boolean.toString(!wasDown));
   }
 
-  static ObjectValue pod(ObjectValue exported) {
-    String phase = exported.text("status", "phase").orElse("");
-    boolean wasSimulated =
-        exported.objects("status", "containerStatuses").stream()
-            .anyMatch(status -> status.text("containerID").orElse("").startsWith("hollow://"));
-    if (wasSimulated || phase.equals("Succeeded") || phase.equals("Failed")) {
-      return exported;
-    }
+  static ObjectValue pod(ObjectValue exported, ExportTime export) {
     ObjectValue pod = exported;
-    for (String field : List.of("initContainerStatuses", "containerStatuses")) {
-      for (ObjectValue status : exported.objects("status", field)) {
-        String container = status.text("name").orElse("");
-        for (Map.Entry<String, String> rule : rulesThatKeep(status).entrySet()) {
-          pod = annotated(pod, PREFIX + rule.getKey() + "." + container, rule.getValue());
-        }
-      }
+    for (var rule : new PodFailures(export).annotationsOf(Pod.of(exported)).entrySet()) {
+      pod = annotated(pod, rule.getKey(), rule.getValue());
     }
     return pod;
   }
 
-  /// Returns the rules for a hollow container under which its status lasts.
-  private static Map<String, String> rulesThatKeep(ObjectValue status) {
-    if (status.object("state", "running").isPresent()) {
-      return status.flag("ready")
-          ? Map.of("duration", "forever")
-          : Map.of("duration", "forever", "ready-delay", "never");
-    }
-    String reason = status.text("state", "waiting", "reason").orElse("");
-    if (reason.equals("CrashLoopBackOff")) {
-      long exitCode = status.integer("lastState", "terminated", "exitCode").orElse(1L);
-      return Map.of("duration", "1s", "exit-code", Long.toString(exitCode), "ready-delay", "never");
-    }
-    return reason.isEmpty() || STARTING.contains(reason)
-        ? Map.of()
-        : Map.of("waiting-reason", reason);
+  /// A claim whose provisioner has long been asked for a volume gets no simulated one.
+  static ObjectValue claim(ObjectValue exported, ExportTime export) {
+    PersistentVolumeClaim claim = PersistentVolumeClaim.of(exported);
+    boolean isStuck =
+        claim.spec().volumeName().isEmpty()
+            && claim.annotation("volume.kubernetes.io/storage-provisioner").isPresent()
+            && export.isStuckSince(claim.metadata().creationTimestamp());
+    return isStuck ? annotated(exported, SimulatedVolumes.STUCK_ANNOTATION, "true") : exported;
   }
 
   private static ObjectValue annotated(ObjectValue object, String key, String value) {
-    // The name of a container can be too long for an annotation.
-    boolean isValid = NameRules.labelKey(key).isEmpty();
-    return isValid && object.at("metadata", "annotations", key).isEmpty()
+    return object.at("metadata", "annotations", key).isEmpty()
         ? object.withAt(Value.of(value), "metadata", "annotations", key)
         : object;
+  }
+
+  /// Returns the records by which hollow nodes break the new Pods of broken workloads.
+  static List<ManifestObject> workloadFailures(List<ManifestObject> objects, ExportTime export) {
+    List<ManifestObject> pods =
+        objects.stream().filter(object -> object.isExported() && object.is("Pod")).toList();
+    return new PodFailures(export)
+        .ofWorkloads(pods.stream().map(pod -> Pod.of(pod.value())).toList()).stream()
+            .map(failures -> addedFor(pods.getFirst(), failures.withTypeMeta().json()))
+            .toList();
+  }
+
+  /// Returns a new object that counts as exported together with another one.
+  private static ManifestObject addedFor(ManifestObject exported, ObjectValue added) {
+    // The same at every start, so that a restart does not take it for another object.
+    UUID uid = UUID.nameUUIDFromBytes(Metadata.name(added).getBytes(StandardCharsets.UTF_8));
+    return exported.with(
+        Metadata.withUid(added, uid, Metadata.text(exported.value(), "creationTimestamp")));
   }
 
   /// Returns a hollow Node for each node that exported Pods run on and that is not among the
@@ -107,18 +104,12 @@ final class HollowCopies {
       labels.put("kubernetes.io/hostname", name);
     }
     pods.forEach(pod -> pod.value().object("spec", "nodeSelector").ifPresent(labels::putAll));
-    ManifestObject first = pods.getFirst();
     ObjectValue metadata =
-        ObjectValue.builder()
-            .put("name", name)
-            // The same at every start, so that a restart does not take it for another Node.
-            .put("uid", UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString())
-            .put("creationTimestamp", Metadata.text(first.value(), "creationTimestamp"))
-            .put("labels", labels.build())
-            .build();
+        ObjectValue.builder().put("name", name).put("labels", labels.build()).build();
     // Without a condition, the node lifecycle controller would take an old Node for unreachable.
     ObjectValue ready = ObjectValue.builder().put("type", "Ready").put("status", "True").build();
-    return first.with(
+    return addedFor(
+        pods.getFirst(),
         node(
             ObjectValue.builder()
                 .put("apiVersion", "v1")

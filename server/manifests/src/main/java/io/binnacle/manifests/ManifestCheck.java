@@ -20,12 +20,15 @@ import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Finds the mistakes in manifests that show without a cluster. Confined to one thread.
 public final class ManifestCheck {
@@ -46,17 +49,55 @@ public final class ManifestCheck {
     this.validation = new ImportValidation(kubernetes, Instant.EPOCH, new SecureRandom());
   }
 
+  /// Returns the objects without the exported ones that this API cannot store. Those come from
+  /// other versions, distributions and collectors, and are no mistakes.
+  ///
   /// @param objects in the order in which they are loaded
-  static void run(List<ManifestObject> objects, KubernetesApi kubernetes) throws ManifestException {
+  static List<ManifestObject> run(
+      List<ManifestObject> objects, KubernetesApi kubernetes, Consumer<String> warnings)
+      throws ManifestException {
     ManifestCheck check = new ManifestCheck(kubernetes);
+    List<ManifestObject> loadable = new ArrayList<>();
+    Map<String, List<ManifestObject>> skipped = new LinkedHashMap<>();
     for (ManifestObject object : objects) {
-      check.check(object);
+      Optional<String> obstacle = object.isExported() ? check.obstacleTo(object) : Optional.empty();
+      if (obstacle.isPresent()) {
+        skipped.computeIfAbsent(obstacle.get(), _ -> new ArrayList<>()).add(object);
+      } else {
+        check.check(object);
+        loadable.add(object);
+      }
     }
+    skipped.forEach(
+        (reason, all) ->
+            warnings.accept(
+                all.size() == 1
+                    ? "%s is skipped: %s".formatted(all.getFirst(), reason)
+                    : "%s and %d more are skipped: %s"
+                        .formatted(all.getFirst(), all.size() - 1, reason)));
+    return loadable;
+  }
+
+  private Optional<ServedResource> builtInResourceOf(ManifestObject object) {
+    return builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
+  }
+
+  /// The loader finds the values that do not fit their types, which only decoding shows.
+  private Optional<String> obstacleTo(ManifestObject exported) {
+    boolean isKnown =
+        builtInResourceOf(exported)
+            .map(resource -> resource.definition().isStored())
+            .orElseGet(
+                () -> crds.containsKey(exported.groupKind()) || mayBeCustom(exported, builtIn));
+    return isKnown ? Optional.empty() : Optional.of(notServed(exported));
+  }
+
+  static String notServed(ManifestObject object) {
+    return "the server stores no " + object.type().kind() + " in " + object.type().apiVersion();
   }
 
   private void check(ManifestObject object) throws ManifestException {
-    Optional<ServedResource> resource =
-        builtIn.ofKind(object.type()).flatMap(found -> builtIn.findServed(found.address()));
+    Optional<ServedResource> resource = builtInResourceOf(object);
     if (resource.isEmpty()
         && !crds.containsKey(object.groupKind())
         && !mayBeCustom(object, builtIn)) {
@@ -140,14 +181,17 @@ public final class ManifestCheck {
       throw object.error("kind", "objects of this kind are not stored");
     }
     boolean isNamespaced = resource.definition().namespaced();
+    if (object.isExported()) {
+      needsValidation(object, isNamespaced);
+      return;
+    }
     NormalizedObject decoded;
     try {
       decoded = resource.decode(asCreated(object, isNamespaced));
     } catch (IllTypedException e) {
       throw TypeErrors.first(resource, object, e);
     }
-    // Another version of Kubernetes may have exported fields that this one lacks.
-    if (!object.isExported() && !decoded.unknownFields().isEmpty()) {
+    if (!decoded.unknownFields().isEmpty()) {
       String field = decoded.unknownFields().getFirst();
       throw object.error(field, "unknown field " + FieldError.quote(field));
     }

@@ -47,6 +47,10 @@ public final class ManifestLoader {
   private static final Pattern UNKNOWN_FIELD =
       Pattern.compile("unknown field \"(.*?)\"|\\s\\.(\\S+): field not declared in schema");
   private static final GroupVersionResource NAMESPACES = GroupVersionResource.core("namespaces");
+
+  /// The statuses for a malformed, too large or invalid object.
+  private static final Set<Integer> REJECTIONS = Set.of(400, 413, 422);
+
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVICE_UNAVAILABLE = 503;
   private static final int GATEWAY_TIMEOUT = 504;
@@ -59,6 +63,7 @@ public final class ManifestLoader {
 
   private final Map<List<String>, List<ManifestObject>> byKindAndName;
   private final Set<ManifestObject> begun = new HashSet<>();
+  private final Set<ManifestObject> restored = new HashSet<>();
 
   /// The namespaces that exist, or that will at the end.
   private final Set<String> namespaces = new HashSet<>();
@@ -163,18 +168,31 @@ public final class ManifestLoader {
     if (history.isLoaded(object) || !begun.add(object)) {
       return;
     }
-    ResourceDefinition resource =
-        catalog
-            .get()
-            .ofKind(object.type())
-            .orElseThrow(() -> ManifestCheck.unknownKind(object, catalog.get()));
+    Optional<ResourceDefinition> resource = catalog.get().ofKind(object.type());
+    if (resource.isPresent()) {
+      writeWithRetries(object, resource.get());
+    } else if (object.isExported()) {
+      skip(object, ManifestCheck.notServed(object));
+    } else {
+      throw ManifestCheck.unknownKind(object, catalog.get());
+    }
+    client.takeWarnings().forEach(warning -> warn(object, warning));
+    history.add(object);
+  }
+
+  private void writeWithRetries(ManifestObject object, ResourceDefinition resource)
+      throws SpiException, InterruptedException {
     Deadline deadline = Deadline.after(RETRY_FOR);
     while (true) {
       try {
         write(object, resource, deadline);
-        break;
+        return;
       } catch (ApiFailure e) {
         boolean isTransient = isTransient(e.status().code());
+        if (object.isExported() && REJECTIONS.contains(e.status().code())) {
+          skip(object, e.status().message());
+          return;
+        }
         if (!isTransient || deadline.passed()) {
           throw object.error(
               isTransient ? ErrorKind.UNAVAILABLE : ErrorKind.CALLER,
@@ -184,8 +202,11 @@ public final class ManifestLoader {
         Thread.sleep(PAUSE);
       }
     }
-    client.takeWarnings().forEach(warning -> warn(object, warning));
-    history.add(object);
+  }
+
+  /// Whoever has received a dump cannot export it again, so one object must not stop the others.
+  private void skip(ManifestObject exported, String reason) {
+    warn(exported, "skipped: " + reason);
   }
 
   private static boolean isTransient(int code) {
@@ -234,19 +255,34 @@ public final class ManifestLoader {
     String name = reference.text("name").orElse("");
     // The reference may have a version that is no longer served.
     Optional<ResourceDefinition> resource =
-        catalog.get().all().stream()
-            .filter(served -> served.isStored() && served.kind().qualifiedKind().equals(kind))
-            .findFirst();
+        catalog
+            .get()
+            .ofKind(type)
+            .or(
+                () ->
+                    catalog.get().all().stream()
+                        .filter(served -> served.kind().qualifiedKind().equals(kind))
+                        .findFirst())
+            .filter(ResourceDefinition::isStored);
     boolean isNamespaced = resource.filter(ResourceDefinition::namespaced).isPresent();
     for (ManifestObject owner : byKindAndName.getOrDefault(List.of(kind, name), List.of())) {
       if (isNamespaced && !owner.namespace().equals(dependent.namespace())) {
         continue;
       }
-      // An exported owner keeps its UID, so it can wait for its turn.
-      if (owner.isExported() && history.isNew(owner) && !exists(resource, owner)) {
+      // An exported owner keeps its UID, so it can wait for its stage. Within a stage it goes
+      // first,
+      // in case it is skipped.
+      if (owner.isExported()
+          && LoadStage.of(owner).compareTo(LoadStage.of(dependent)) > 0
+          && history.isNew(owner)
+          && !exists(resource, owner)) {
         return Optional.of(Metadata.uid(owner.value()));
       }
       load(owner);
+      // Owners that own each other are still being loaded.
+      if (owner.isExported() && (restored.contains(owner) || !history.isLoaded(owner))) {
+        return Optional.of(Metadata.uid(owner.value()));
+      }
     }
     Optional<String> uid = Optional.empty();
     if (resource.isPresent() && !name.isEmpty()) {
@@ -263,20 +299,17 @@ public final class ManifestLoader {
   }
 
   private boolean exists(Optional<ResourceDefinition> resource, ManifestObject object)
-      throws ApiFailure {
+      throws SpiException {
     return resource.isPresent()
         && client
             .requests()
-            .fetch(
-                resource.get().address(),
-                ObjectId.of(object, resource.get().namespaced()).key(),
-                "")
+            .get(resource.get().address(), ObjectId.of(object, resource.get().namespaced()).key())
             .isPresent();
   }
 
   private void restore(
       ManifestObject object, ResourceDefinition resource, ObjectKey key, ObjectValue value)
-      throws ApiFailure {
+      throws SpiException {
     if (exists(Optional.of(resource), object)) {
       if (object.is("Namespace")) {
         // The labels of `default` and `kube-system` matter to selectors and to Pod Security.
@@ -296,6 +329,7 @@ public final class ManifestLoader {
       } else {
         client.restore(resource.address(), value);
       }
+      restored.add(object);
       written++;
     } catch (ApiFailure e) {
       // The server has just created its own.

@@ -22,6 +22,13 @@ public final class ManifestObject {
     this.location = location;
   }
 
+  /// Returns an object that comes from no file.
+  ///
+  /// @param source what messages name in place of a file
+  public static ManifestObject from(String source, ObjectValue value) {
+    return new ManifestObject(value, new SourceLocation(new SourceDocument(source, "", 0), ""));
+  }
+
   public ObjectValue value() {
     return value;
   }

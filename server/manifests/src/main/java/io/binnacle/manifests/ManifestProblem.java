@@ -41,6 +41,11 @@ public record ManifestProblem(
   public interface Handler {
     void report(ManifestProblem problem) throws ManifestException;
 
+    /// Receives the error for a document that does not even look like a manifest.
+    default void reportForeign(ManifestProblem problem) throws ManifestException {
+      report(problem);
+    }
+
     static Handler failingAtFirstError(Consumer<String> warnings) {
       return problem -> {
         if (problem.isError()) {

@@ -31,6 +31,13 @@ final class ManifestReader {
   private static final Pattern HELM_PULL =
       Pattern.compile("(?m)^Pulled: \\S++\\s++Digest: sha\\d+:\\p{XDigit}++ *$");
 
+  private static final Pattern LOGS_START =
+      Pattern.compile("(?m)^==== START logs for (container \\S++ of pod \\S++ ====)");
+
+  /// A document with one of these keys was meant to be a manifest.
+  private static final Pattern MANIFEST_KEY =
+      Pattern.compile("(?m)^[\\s{\"']{0,4}(apiVersion|kind|metadata)[\"']?\\s*:");
+
   private static final Pattern TEMPLATE_ACTION = Pattern.compile("\\{\\{-?\\s*+[.$/a-z]");
   private static final Pattern YAML_SEPARATOR = Pattern.compile("(?m)^---(?=[\\s#]|$)");
   private static final Pattern NO_CONTENT = Pattern.compile("(?m)\\A(\\s|#.*$)*+\\z");
@@ -63,9 +70,31 @@ final class ManifestReader {
   static List<ManifestObject> read(String file, String text, ManifestProblem.Handler problems)
       throws ManifestException {
     // The line breaks stay, for the line numbers.
-    String manifests =
-        HELM_PULL.matcher(text).replaceAll(pull -> pull.group().replaceAll("[^\\r\\n]", ""));
-    return new ManifestReader(file, Mode.CHECKED, problems).readAll(manifests);
+    String manifests = HELM_PULL.matcher(text).replaceAll(pull -> onlyLineBreaks(pull.group()));
+    return new ManifestReader(file, Mode.CHECKED, problems).readAll(withoutLogs(manifests));
+  }
+
+  private static String onlyLineBreaks(String text) {
+    return text.replaceAll("[^\\r\\n]", "");
+  }
+
+  /// Removes the logs that `kubectl cluster-info dump` prints between the lists.
+  private static String withoutLogs(String text) {
+    StringBuilder kept = new StringBuilder();
+    Matcher start = LOGS_START.matcher(text);
+    int position = 0;
+    while (start.find(position)) {
+      // The last line of a log may lack its line break.
+      String marker = "==== END logs for " + start.group(1);
+      int end = text.indexOf(marker, start.end());
+      if (end < 0) {
+        break;
+      }
+      kept.append(text, position, start.start());
+      position = end + marker.length();
+      kept.append(onlyLineBreaks(text.substring(start.start(), position)));
+    }
+    return position == 0 ? text : kept.append(text, position, text.length()).toString();
   }
 
   /// Like [#read], but rejects all duplicate keys, and documents that are `null`.
@@ -90,7 +119,11 @@ final class ManifestReader {
           try {
             readDocument(new SourceDocument(file, document, line));
           } catch (ManifestException e) {
-            problems.report(e.problem());
+            if (document.stripLeading().startsWith("[") || !MANIFEST_KEY.matcher(document).find()) {
+              problems.reportForeign(e.problem());
+            } else {
+              problems.report(e.problem());
+            }
           }
         }
         line += lineBreaks(document);
@@ -210,6 +243,12 @@ final class ManifestReader {
   }
 
   private void add(Value value, SourceLocation location) throws ManifestException {
+    if (value instanceof ListValue array && isArrayOfExported(array, location)) {
+      for (Value item : array.items()) {
+        add(item, location);
+      }
+      return;
+    }
     if (value instanceof ListValue) {
       throw new ManifestException(
           location.of(""),
@@ -232,6 +271,16 @@ final class ManifestReader {
           location.of(""),
           "a kustomization must be in a file of its own that is named kustomization.yaml");
     }
+  }
+
+  /// Support bundles have custom resources in plain arrays.
+  private static boolean isArrayOfExported(ListValue array, SourceLocation location) {
+    return !array.items().isEmpty()
+        && array.stream()
+            .allMatch(
+                item ->
+                    item instanceof ObjectValue object
+                        && new ManifestObject(object, location).isExported());
   }
 
   private void addItems(ObjectValue list, SourceLocation location) throws ManifestException {

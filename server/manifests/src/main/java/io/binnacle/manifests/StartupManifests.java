@@ -4,6 +4,7 @@ import io.binnacle.apis.KubernetesApi;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.KubernetesFeatures;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,10 @@ import java.util.Optional;
 public final class StartupManifests {
   public static final StartupManifests NONE =
       new StartupManifests(
-          new Content(List.of(), List.of()), Optional.empty(), List.of(), List.of());
+          new Content(List.of(), List.of(), /* keepsWebhooks= */ false),
+          Optional.empty(),
+          List.of(),
+          List.of());
 
   /// The path that stands for standard input.
   public static final String STANDARD_INPUT = "-";
@@ -24,7 +28,8 @@ public final class StartupManifests {
   private final List<String> warnings;
 
   /// What the files contain. It is kept because standard input cannot be read again.
-  private record Content(List<ManifestObject> objects, List<String> warnings) {}
+  private record Content(
+      List<ManifestObject> objects, List<String> warnings, boolean keepsWebhooks) {}
 
   private StartupManifests(
       Content content,
@@ -46,21 +51,36 @@ public final class StartupManifests {
     List<String> warnings = new ArrayList<>();
     List<ManifestObject> written = new ArrayList<>();
     for (Path path : paths) {
-      List<ManifestObject> found =
-          files.read(path, ManifestProblem.Handler.failingAtFirstError(warnings::add));
+      List<ManifestObject> found = DumpReading.read(files, path, warnings::add);
       if (found.isEmpty()) {
         warnings.add(path + ": contains no objects");
       }
       written.addAll(found);
     }
-    Content content = new Content(List.copyOf(written), List.copyOf(warnings));
+    Content content =
+        new Content(List.copyOf(written), List.copyOf(warnings), /* keepsWebhooks= */ false);
     return new StartupManifests(content, Optional.empty(), List.of(), warnings);
+  }
+
+  /// Returns objects for a server that answers in place of admission webhooks, and so keeps their
+  /// exported configurations. Unchecked.
+  public static StartupManifests withWebhooks(List<ManifestObject> objects) {
+    Content content = new Content(List.copyOf(objects), List.of(), /* keepsWebhooks= */ true);
+    return new StartupManifests(content, Optional.empty(), List.of(), List.of());
+  }
+
+  /// The objects as they were read.
+  public List<ManifestObject> written() {
+    return content.objects();
   }
 
   /// Returns these manifests as [Helm would install][HelmInstallation] them, unchecked.
   public StartupManifests installedIn(String namespace) {
     Content installed =
-        new Content(HelmInstallation.of(content.objects(), namespace), content.warnings());
+        new Content(
+            HelmInstallation.of(content.objects(), namespace),
+            content.warnings(),
+            content.keepsWebhooks());
     return new StartupManifests(installed, Optional.empty(), List.of(), content.warnings());
   }
 
@@ -75,11 +95,17 @@ public final class StartupManifests {
     List<String> allWarnings = new ArrayList<>(content.warnings());
     // The sort is stable: objects for which the order does not matter keep that of the files.
     List<ManifestObject> adapted =
-        ClusterDump.adapt(content.objects(), kubernetes.catalog(), allWarnings::add).stream()
+        ClusterDump.adapt(
+                content.objects(),
+                kubernetes.catalog(),
+                content.keepsWebhooks(),
+                Clock.systemUTC().instant(),
+                allWarnings::add)
+            .stream()
             .sorted(Comparator.comparing(LoadStage::of))
             .toList();
-    ManifestCheck.run(adapted, kubernetes);
-    return new StartupManifests(content, features, adapted, allWarnings);
+    List<ManifestObject> loadable = ManifestCheck.run(adapted, kubernetes, allWarnings::add);
+    return new StartupManifests(content, features, loadable, allWarnings);
   }
 
   /// The objects in the order in which they are loaded.

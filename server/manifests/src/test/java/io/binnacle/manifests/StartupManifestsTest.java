@@ -292,7 +292,10 @@ class StartupManifestsTest {
     assertThat(crd.objects("spec", "versions"))
         .map(v -> v.flag("storage"))
         .containsExactly(false, true);
-    assertThat(manifests.warnings()).singleElement().asString().contains("conversion webhook");
+    assertThat(manifests.warnings())
+        .satisfiesExactly(
+            first -> assertThat(first).contains("conversion webhook"),
+            second -> assertThat(second).contains("--show-managed-fields"));
   }
 
   /// Data directories contain these entries. With others, an upgrade would load everything again.

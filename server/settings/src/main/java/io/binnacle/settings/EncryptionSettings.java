@@ -8,6 +8,7 @@ import static io.binnacle.settings.SettingType.OFF;
 import io.binnacle.kernel.plugin.ConfigurationException;
 import io.binnacle.kernel.plugin.ExtensionChoice;
 import io.binnacle.kernel.plugin.ExtensionPoint;
+import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.options.EncryptionOptions;
 import io.binnacle.spi.value.ObjectValue;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class EncryptionSettings {
                   + " the flag has no effect. Cannot be combined with"
                   + " --encryption-provider-config.");
   public final Setting<Path> providerConfig =
-      flag(Topic.ENCRYPTION, "encryption-provider-config", FILE)
+      flag(Topic.ENCRYPTION, OfflineEncryption.PROVIDER_CONFIG, FILE)
           .help(
               "EncryptionConfiguration file, as for kube-apiserver. It defines which resources are"
                   + " encrypted at rest, and how.");

@@ -84,6 +84,7 @@ class ArchitectureTest {
               "aggregation",
               "cluster",
               "manifests",
+              "undelete",
               "server",
               "process",
               "settings")
@@ -95,6 +96,7 @@ class ArchitectureTest {
     "io.binnacle.cli..",
     "io.binnacle.embeddedserver..",
     "io.binnacle.explore..",
+    "io.binnacle.rehearse..",
     "io.binnacle.validate.."
   };
 

@@ -78,8 +78,10 @@ final class LibraryRules {
               "io.binnacle.embeddedserver.control..",
               "io.binnacle.etcd.consul..",
               "io.binnacle.manifests.plugin..",
+              "io.binnacle.rehearse..",
               "io.binnacle.server.localprocess..",
               "io.binnacle.tls..",
+              "io.binnacle.undelete..",
               "io.binnacle.process.logging..")
           .and()
           .haveNameNotMatching(".*[.]httpserver[.]JsonResponse")

@@ -74,6 +74,7 @@ class WriteAllocationTest {
                 UnaryOperator.identity(),
                 /* listensAtStart= */ false,
                 /* finalizesObjects= */ false,
+                /* isCopy= */ false,
                 Optional.empty()));
   }
 

@@ -36,6 +36,7 @@ public final class Suite {
   public static final String REAL_NODES = "real-nodes";
   public static final String RECORD_E2E = "record-e2e";
   public static final String RECORD_ETCDCTL = "record-etcdctl";
+  public static final String REHEARSE = "rehearse";
   public static final String SOAK = "soak";
   public static final String UPSTREAM_COMPONENTS = "upstream-components";
   public static final String VALIDATE_CHARTS = "validate-charts";

@@ -1,9 +1,9 @@
 package io.binnacle.cli;
 
-import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.cli.client.ApiClient;
 import io.binnacle.cli.command.server.ServerStarter;
 import io.binnacle.cli.commandline.CommandLineInterface;
+import io.binnacle.cli.jvm.AotTraining;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;

@@ -1,18 +1,18 @@
 package io.binnacle.cli;
 
-import io.binnacle.tls.CurveProvider;
-import java.util.stream.Stream;
-import java.security.SecureRandom;
 import io.binnacle.cli.commandline.CommandLineInterface;
 import io.binnacle.cli.jvm.JvmReplacement;
 import io.binnacle.launcher.Launcher;
 import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.lifecycle.StartException;
+import io.binnacle.tls.CurveProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The main class of the process whose JVM writes the AOT cache for commands other than servers. It
 /// runs the usual ones on a named cluster.
@@ -24,7 +24,7 @@ public final class CommandAotTraining {
           "cluster list -o json",
           "status",
           "kubeconfig create --user ann --output ~/kubeconfig",
-          "backup ~/backup --key-file ~/key --context default",
+          "backup ~/backup --key-file ~/key",
           "restore ~/backup --key-file ~/key --data-dir ~/restored",
           "export ~/snapshot",
           "history node/hollow-0",

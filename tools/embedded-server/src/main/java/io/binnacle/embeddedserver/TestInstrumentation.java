@@ -73,6 +73,7 @@ final class TestInstrumentation implements RequestInterceptor {
                 new ObservedStore(SharedHeap.ofProcess().limitedStore(backend), this::record)),
         listensAtStart,
         /* finalizesObjects= */ true,
+        /* isCopy= */ false,
         Optional.of(issuerClock));
   }
 

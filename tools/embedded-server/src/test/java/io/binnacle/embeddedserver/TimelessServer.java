@@ -4,6 +4,8 @@ import io.binnacle.embedded.HttpCall;
 import io.binnacle.embedded.HttpReply;
 import io.binnacle.kernel.request.RequestInterceptor;
 import io.binnacle.kernel.time.ServerTime;
+import io.binnacle.kernel.time.ServerTime.StoreProgress;
+import io.binnacle.kernel.time.ServerTime.Work;
 import io.binnacle.process.JarLocation;
 import io.binnacle.server.BinnacleServer;
 import io.binnacle.server.options.ServerEnvironment;
@@ -38,6 +40,7 @@ public final class TimelessServer implements AutoCloseable {
                 UnaryOperator.identity(),
                 /* listensAtStart= */ false,
                 /* finalizesObjects= */ true,
+                /* isCopy= */ false,
                 /* issuerClock= */ Optional.empty()));
     requests = new RequestSender(server);
     time.stop();

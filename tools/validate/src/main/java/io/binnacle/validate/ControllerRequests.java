@@ -5,26 +5,35 @@ import io.binnacle.kernel.admission.AdmissionWarnings;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.manifests.ManifestClient;
+import io.binnacle.manifests.ManifestLoader;
 import io.binnacle.manifests.ManifestObject;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.Value;
 import io.binnacle.views.ResourceObject;
 import io.binnacle.views.ResourceType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /// Sends dry runs under the accounts of Kubernetes' controllers, which policies can tell apart.
 /// Confined to one thread.
 final class ControllerRequests {
-  private final ManifestValidation.Server server;
-  private final PlaceholderObjects placeholders;
+  private static final Value ANY_UID = Value.of(new UUID(0, 0).toString());
+
+  private final Supplier<ManifestLoader.Target> server;
+  private final Optional<PlaceholderObjects> placeholders;
   private final ProblemCollector report;
   private final Map<String, ManifestClient> clients = new HashMap<>();
 
+  /// @param placeholders empty if the server has all objects of its cluster
   ControllerRequests(
-      ManifestValidation.Server server, PlaceholderObjects placeholders, ProblemCollector report) {
+      Supplier<ManifestLoader.Target> server,
+      Optional<PlaceholderObjects> placeholders,
+      ProblemCollector report) {
     this.server = server;
     this.placeholders = placeholders;
     this.report = report;
@@ -38,9 +47,15 @@ final class ControllerRequests {
     ManifestObject sent = owner.with(object.withTypeMeta().withNamespace(owner.namespace()).json());
     AdmissionWarnings ofPlugins = new AdmissionWarnings();
     try {
-      ObjectValue value = placeholders.createFor(subject, sent);
+      ObjectValue value =
+          placeholders.isPresent() ? placeholders.get().createFor(subject, sent) : sent.value();
+      ObjectValue created = ofPlugins.during(() -> client.dryRunCreate(type.resource(), value));
+      // If an object with its name exists, it has no UID for the references of its dependents.
       return Optional.of(
-          type.view(ofPlugins.during(() -> client.dryRunCreate(type.resource(), value))));
+          type.view(
+              created.at("metadata", "uid").isPresent()
+                  ? created
+                  : created.withAt(ANY_UID, "metadata", "uid")));
     } catch (ApiFailure e) {
       report.addRejection(subject, e);
       return Optional.empty();
@@ -64,8 +79,8 @@ final class ControllerRequests {
                 .user()
                 .name();
     return new ManifestClient(
-        server.target().objects(),
-        request -> server.target().pipeline().apply(impersonating(user, request)),
+        server.get().objects(),
+        request -> server.get().pipeline().apply(impersonating(user, request)),
         "kube-controller-manager");
   }
 

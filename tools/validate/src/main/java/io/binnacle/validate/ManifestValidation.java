@@ -206,7 +206,8 @@ public final class ManifestValidation {
   private List<Footprint> footprints(
       List<Accepted> objects, PlaceholderObjects placeholders, ProblemCollector problems)
       throws ApiFailure {
-    ControllerRequests requests = new ControllerRequests(server, placeholders, problems);
+    ControllerRequests requests =
+        new ControllerRequests(server::target, Optional.of(placeholders), problems);
     List<Footprint> footprints = new ArrayList<>();
     for (Accepted object : objects) {
       Optional<Footprint> previous =

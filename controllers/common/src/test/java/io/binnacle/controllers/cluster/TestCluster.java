@@ -99,6 +99,7 @@ public final class TestCluster implements AutoCloseable {
                 writes::observe,
                 /* listensAtStart= */ true,
                 /* finalizesObjects= */ true,
+                /* isCopy= */ false,
                 /* issuerClock= */ Optional.empty()));
 
     MissedTriggerExtension.started(this);

@@ -80,8 +80,7 @@ public final class HpaController implements TypedController {
     HorizontalPodAutoscaler autoscaler = found.get().withTypeMeta();
     Instant now = context.clock().instant();
     StatusDraft status = new StatusDraft(autoscaler, context.kubernetesFeatures(), now);
-    scale(autoscaler, status, now, client);
-    if (!status.result().equals(autoscaler)) {
+    if (scale(autoscaler, status, now, client) && !status.result().equals(autoscaler)) {
       write(status.result(), client);
     }
     // Also after a failure, without a backoff: a metrics API may be missing for months.
@@ -97,7 +96,8 @@ public final class HpaController implements TypedController {
     }
   }
 
-  private void scale(
+  /// Returns false if the status must stay as it is.
+  private boolean scale(
       HorizontalPodAutoscaler autoscaler, StatusDraft status, Instant now, TypedClient client) {
     List<ApiResource> served = context.apiResources();
     ScaleTarget target;
@@ -111,7 +111,7 @@ public final class HpaController implements TypedController {
           FALSE,
           "FailedGetScale",
           "the HPA controller was unable to get the target's current scale: " + message);
-      return;
+      return true;
     }
     status.setCondition(
         "AbleToScale",
@@ -134,9 +134,12 @@ public final class HpaController implements TypedController {
           maximum, "Current number of replicas above Spec.MaxReplicas", List.of(), client);
     } else if (current > 0 && current < minimum) {
       rescaling.resize(minimum, BELOW_MINIMUM, List.of(), client);
-    } else {
+    } else if (settings.useMetrics()) {
       scaleByMetrics(rescaling, minimum, served, client);
+    } else {
+      return false;
     }
+    return true;
   }
 
   private void scaleByMetrics(

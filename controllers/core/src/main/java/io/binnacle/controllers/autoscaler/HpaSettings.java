@@ -16,12 +16,15 @@ import java.time.Duration;
 ///   is ignored while it is not ready
 /// @param horizontalPodAutoscalerInitialReadinessDelay how long after a Pod starts its readiness
 ///   changes count as initial readiness
+/// @param useMetrics if false, the controller only keeps replicas within the bounds of each HPA;
+///   false in a cluster dump, unless you enable `hollow-metrics-controller`
 public record HpaSettings(
     @Default("15s") Duration horizontalPodAutoscalerSyncPeriod,
     @Default("5m") Duration horizontalPodAutoscalerDownscaleStabilization,
     @Default("0.1") double horizontalPodAutoscalerTolerance,
     @Default("5m") Duration horizontalPodAutoscalerCpuInitializationPeriod,
-    @Default("30s") Duration horizontalPodAutoscalerInitialReadinessDelay) {
+    @Default("30s") Duration horizontalPodAutoscalerInitialReadinessDelay,
+    @Default("true") boolean useMetrics) {
 
   /// @throws SpiException when the controller cannot work with these settings
   void check() throws SpiException {

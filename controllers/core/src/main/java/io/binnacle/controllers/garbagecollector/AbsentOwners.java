@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Remembers owners that do not exist, so that the API server is asked only once for all dependents
-/// of an owner. A uid is never used again, so an absent owner stays absent. Thread-safe.
+/// of an owner. An absent owner stays absent unless it is undeleted. Thread-safe.
 final class AbsentOwners {
   private static final int MAX_REMEMBERED = 4096;
 
@@ -26,6 +26,14 @@ final class AbsentOwners {
   /// @param isElsewhere whether the owner exists, but in another namespace
   synchronized void add(String kind, ObjectKey key, String uid, boolean isElsewhere) {
     owners.put(new Owner(kind, key, uid), isElsewhere);
+  }
+
+  /// Forgets an owner, whether or not its kind is namespaced.
+  synchronized void forget(String kind, ObjectKey key, String uid) {
+    if (!owners.isEmpty()) {
+      owners.remove(new Owner(kind, key, uid));
+      owners.remove(new Owner(kind, new ObjectKey("", key.name()), uid));
+    }
   }
 
   /// Returns whether an absent owner exists in another namespace; empty if the owner is not known

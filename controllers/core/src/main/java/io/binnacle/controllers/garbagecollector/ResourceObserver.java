@@ -52,7 +52,22 @@ final class ResourceObserver implements ObjectReader.Observer {
     if (reported != null) {
       reported.add(key);
     }
-    graph.put(GraphNode.of(kind, key, object));
+    GraphNode node = GraphNode.of(kind, key, object);
+    if (!node.owners().isEmpty() && hasNewOwners(node)) {
+      // An owner may have been undeleted, and its own report may come later than this one.
+      for (OwnerRef owner : node.owners()) {
+        absent.forget(
+            graph.kindOf(owner), new ObjectKey(key.namespace(), owner.name()), owner.uid());
+      }
+    }
+    graph.put(node);
+  }
+
+  private boolean hasNewOwners(GraphNode node) {
+    return graph
+        .find(kind.name(), node.key())
+        .filter(known -> known.owners().equals(node.owners()))
+        .isEmpty();
   }
 
   @Override

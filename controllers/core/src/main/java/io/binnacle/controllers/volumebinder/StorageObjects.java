@@ -15,6 +15,8 @@ import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.PersistentVolume;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
+import io.binnacle.views.storage.v1.CSINode;
+import io.binnacle.views.storage.v1.CSINodeDriver;
 import io.binnacle.views.storage.v1.StorageClass;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,6 +48,7 @@ final class StorageObjects {
   private final TypedInformer<StorageClass> classes;
   private final TypedInformer<Pod> pods;
   private final TypedInformer<Node> nodes;
+  private final TypedInformer<CSINode> csiNodes;
   private final RealNodes realNodes;
   private final TypedInformer.Index<PersistentVolumeClaim> claimsByVolume;
   private final TypedInformer.Index<PersistentVolumeClaim> unboundClaimsByClass;
@@ -59,6 +62,7 @@ final class StorageObjects {
     classes = TypedInformer.of(context, StorageClass.TYPE);
     pods = TypedInformer.of(context, Pod.TYPE);
     nodes = TypedInformer.of(context, Node.TYPE);
+    csiNodes = TypedInformer.of(context, CSINode.TYPE);
     realNodes = new RealNodes(nodes);
     claimsByVolume = claims.index(VOLUME_OF_CLAIM);
     unboundClaimsByClass = claims.index(CLASS_OF_UNBOUND_CLAIM);
@@ -101,6 +105,20 @@ final class StorageObjects {
 
   Optional<Node> node(String name) {
     return nodes.get("", name);
+  }
+
+  List<Node> nodes() {
+    return nodes.list();
+  }
+
+  boolean hasCsiNodes() {
+    return !csiNodes.list().isEmpty();
+  }
+
+  Optional<CSINodeDriver> driverOn(String node, String driver) {
+    return csiNodes
+        .get("", node)
+        .flatMap(found -> found.spec().drivers().find(each -> each.name().equals(driver)));
   }
 
   /// Whether a real node has joined, and no hollow node runs pods alongside it.

@@ -44,9 +44,12 @@ public final class VolumeBinder extends QueueingController {
   ///   volume
   /// @param simulatedVolumes whether to create volumes without storage for PVCs whose StorageClass
   ///   has the provisioner `binnacle.io/simulated`; true on a server with hollow nodes
+  /// @param simulateAllProvisioners whether to create such volumes in place of any external
+  ///   provisioner; true in a cluster dump
   public record Settings(
       @Default("true") boolean enableDynamicProvisioning,
-      @Default("false") boolean simulatedVolumes) {}
+      @Default("false") boolean simulatedVolumes,
+      @Default("false") boolean simulateAllProvisioners) {}
 
   public VolumeBinder(Settings settings, PluginContext context) {
     objects = new StorageObjects(context);

@@ -41,11 +41,14 @@ final class VolumeProvisioner {
     String provisioner = storageClass.provisioner();
     Optional<String> driver = MigratedPlugin.named(provisioner).map(MigratedPlugin::driver);
     if (provisioner.equals(SimulatedVolumes.PROVISIONER)) {
-      simulate(claim, storageClass, writes);
-    } else if (driver.isPresent() || !provisioner.startsWith(IN_TREE_PREFIX)) {
-      request(claim, driver.orElse(provisioner), writes);
-    } else {
+      simulate(claim, storageClass, provisioner, writes);
+    } else if (driver.isEmpty() && provisioner.startsWith(IN_TREE_PREFIX)) {
       fail(claim, unusableReason(provisioner), writes);
+    } else if (settings.simulateAllProvisioners()
+        && claim.annotation(SimulatedVolumes.STUCK_ANNOTATION).isEmpty()) {
+      simulate(claim, storageClass, driver.orElse(provisioner), writes);
+    } else {
+      request(claim, driver.orElse(provisioner), writes);
     }
   }
 
@@ -87,7 +90,7 @@ final class VolumeProvisioner {
   }
 
   private void simulate(
-      PersistentVolumeClaim claim, StorageClass storageClass, StorageWrites writes)
+      PersistentVolumeClaim claim, StorageClass storageClass, String driver, StorageWrites writes)
       throws SpiException {
     if (!settings.simulatedVolumes() || objects.hasOnlyRealNodes()) {
       fail(
@@ -98,7 +101,8 @@ final class VolumeProvisioner {
           writes);
       return;
     }
-    if (claim.spec().volumeAttributesClassName().isPresent()) {
+    if (claim.spec().volumeAttributesClassName().isPresent()
+        && driver.equals(SimulatedVolumes.PROVISIONER)) {
       fail(claim, "Simulated volumes have no VolumeAttributesClass", writes);
       return;
     }
@@ -116,13 +120,20 @@ final class VolumeProvisioner {
       return;
     }
     PersistentVolume volume =
-        writes.client().create(SimulatedVolumeFactory.of(claim, storageClass, node));
+        writes
+            .client()
+            .create(
+                SimulatedVolumeFactory.of(
+                    claim,
+                    storageClass,
+                    driver,
+                    new SimulatedTopology(objects).of(claim, storageClass, driver, node)));
     writes.event(
         claim,
         EventType.NORMAL,
         "ProvisioningSucceeded",
         "Successfully provisioned volume %s using %s"
             .formatted(volume.name(), SimulatedVolumes.PROVISIONER));
-    writes.bind(volume, withProvisioner(claim, SimulatedVolumes.PROVISIONER));
+    writes.bind(volume, withProvisioner(claim, driver));
   }
 }

@@ -73,7 +73,7 @@ class MetricEvaluationTest {
         2,
         new ReplicaCalculation(2, 0.1, 0.1),
         List.of(),
-        new HpaSettings(period, period, 0.1, period, period),
+        new HpaSettings(period, period, 0.1, period, period, true),
         KubernetesRelease.DEFAULT.version(),
         Instant.EPOCH);
   }

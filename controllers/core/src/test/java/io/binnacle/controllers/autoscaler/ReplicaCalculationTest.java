@@ -77,7 +77,7 @@ class ReplicaCalculationTest {
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
     Duration minute = Duration.ofMinutes(1);
     HpaSettings settings =
-        new HpaSettings(minute, minute, 0.1, Duration.ofSeconds(300), Duration.ofSeconds(30));
+        new HpaSettings(minute, minute, 0.1, Duration.ofSeconds(300), Duration.ofSeconds(30), true);
     Pod started = new Pod().withStatus(status -> status.withStartTime(now.minusSeconds(age)));
     Pod pod =
         Conditions.with(

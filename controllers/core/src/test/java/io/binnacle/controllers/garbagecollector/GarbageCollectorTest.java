@@ -15,6 +15,7 @@ import io.binnacle.spi.controller.ControllerClient.ApiFailure;
 import io.binnacle.spi.controller.Patch;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.AnyObject;
 import java.io.ByteArrayOutputStream;
@@ -169,6 +170,25 @@ class GarbageCollectorTest {
                 .equals(List.of("two-second")));
     cluster.delete(CONFIG_MAPS, "two-second", "");
     eventually("the dependent is gone", () -> !exists("two-child"));
+  }
+
+  @Test
+  void anOwnerIsNoLongerKnownToBeAbsentWhenItGetsADependent() {
+    AbsentOwners absent = new AbsentOwners();
+    ObjectValue dependent = create("of-undeleted", ownedBy(create("undeleted")));
+    GraphNode node = nodeOf(dependent);
+    ObjectKey owner = new ObjectKey(node.key().namespace(), "undeleted");
+    String uid = node.owners().getFirst().uid();
+    ResourceObserver observer =
+        new ResourceObserver(node.kind(), new OwnerGraph(_ -> {}, _ -> false), absent);
+
+    absent.add("ConfigMap", owner, uid, /* isElsewhere= */ false);
+    observer.changed(node.key(), dependent);
+    assertThat(absent.find("ConfigMap", owner, uid)).isEmpty();
+
+    absent.add("ConfigMap", owner, uid, /* isElsewhere= */ false);
+    observer.changed(node.key(), dependent);
+    assertThat(absent.find("ConfigMap", owner, uid)).as("after an update").isPresent();
   }
 
   @Test

@@ -10,11 +10,15 @@ import java.util.SplittableRandom;
 /// @param waitingReason why the container never starts; empty if it starts
 /// @param readyDelay empty if it never becomes ready
 /// @param duration empty if it runs forever
+/// @param exitReason replaces `Error` after a run that has failed by itself
 record ContainerRules(
     Optional<String> waitingReason,
+    String waitingMessage,
     Optional<Duration> readyDelay,
     Optional<Duration> duration,
     int exitCode,
+    Optional<String> exitReason,
+    String exitMessage,
     Optional<Double> failureProbability,
     Duration terminationDelay) {
 
@@ -22,9 +26,12 @@ record ContainerRules(
   static ContainerRules of(LocalProcess process) {
     return new ContainerRules(
         Optional.empty(),
+        "",
         Optional.of(Duration.ZERO).filter(_ -> process.ready()),
         Optional.empty(),
         0,
+        Optional.empty(),
+        "",
         Optional.empty(),
         Duration.ZERO);
   }

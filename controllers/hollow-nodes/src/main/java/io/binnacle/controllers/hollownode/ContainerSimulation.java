@@ -71,7 +71,8 @@ final class ContainerSimulation {
                 role,
                 role == Role.MAIN || role == Role.EPHEMERAL
                     ? runtime.outcome(container)
-                    : Optional.empty());
+                    : Optional.empty(),
+                runtime.readyDelay());
     return new ContainerSimulation(pod, spec, role, rules, runtime, local);
   }
 
@@ -163,7 +164,7 @@ final class ContainerSimulation {
       } else if (!mayStart) {
         return current;
       } else if (rules.waitingReason().isPresent()) {
-        return current.withState(waiting(rules.waitingReason().get(), ""));
+        return current.withState(waiting(rules.waitingReason().get(), rules.waitingMessage()));
       } else if (start(current).isAfter(now)) {
         return current;
       } else {
@@ -249,7 +250,7 @@ final class ContainerSimulation {
 
   /// Returns the status after a run has ended: it waits if the container is restarted.
   private ContainerStatus ended(ContainerStatus status, int exitCode, Instant now) {
-    ContainerStatus terminated = terminated(status, exitCode, now);
+    ContainerStatus terminated = withExplanation(terminated(status, exitCode, now));
     if (!isRestartedAfter(exitCode) || RestartAllContainers.isCausedBy(spec, exitCode)) {
       return terminated;
     }
@@ -259,6 +260,16 @@ final class ContainerSimulation {
             .formatted(
                 GoDuration.format(delay), spec.name(), pod.name(), pod.namespace(), pod.uid());
     return awaitingRestart(terminated, BACKOFF, message);
+  }
+
+  private ContainerStatus withExplanation(ContainerStatus status) {
+    ContainerStateTerminated run = status.state().terminated();
+    if (run.exitCode() == 0) {
+      return status;
+    }
+    ContainerStateTerminated explained =
+        run.withReason(rules.exitReason().orElse(run.reason())).withMessage(rules.exitMessage());
+    return status.withState(new ContainerState().withTerminated(explained));
   }
 
   private static ContainerStatus awaitingRestart(

@@ -180,22 +180,18 @@ record HollowNode(
     }
     boolean isOutdated =
         !reported.equals(features.version().tag())
-            && before.containerRuntimeVersion().equals(runtimeOf(reported));
+            && before.containerRuntimeVersion().equals(HollowNodes.runtimeOf(reported));
     return isOutdated ? withVersion(before) : before;
   }
 
   private NodeSystemInfo withVersion(NodeSystemInfo info) {
     String version = features.version().tag();
-    return info.withContainerRuntimeVersion(runtimeOf(version))
+    return info.withContainerRuntimeVersion(HollowNodes.runtimeOf(version))
         .withKubeletVersion(version)
         .withRunningInUserNamespace(
             FeatureGate.KUBELET_IN_USER_NAMESPACE.isEnabledIn(features)
                 ? Optional.of(false)
                 : Optional.empty());
-  }
-
-  private static String runtimeOf(String kubeletVersion) {
-    return "hollow://" + kubeletVersion.substring(1);
   }
 
   private static NodeSystemInfo machineInfo(String name) {

@@ -115,6 +115,7 @@ final class HollowNodesController extends QueueingController
             allPods,
             new PodAddresses(pools, allPods),
             objects,
+            new InheritedFailures(configMaps, context.objects()),
             clock);
     this.kubelet =
         new HollowKubelet(cluster, KubeletAccess.of(context, settings.clientCaFile()), clock);

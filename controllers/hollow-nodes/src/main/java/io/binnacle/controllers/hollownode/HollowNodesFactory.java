@@ -77,6 +77,9 @@ final class HollowNodesFactory implements ControllerFactory<HollowNodesSettings>
     if (settings.count() < 0) {
       errors.add("count must not be negative");
     }
+    if (settings.readyDelay().isNegative()) {
+      errors.add("ready-delay must not be negative");
+    }
     if (settings.port() < 0 || settings.port() > MAX_PORT) {
       errors.add("port must be between 0 and " + MAX_PORT);
     }

@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.node.HollowNodes;
 import io.binnacle.spi.Default;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.Optional;
 ///   false in a cluster dump
 /// @param runCommands whether Pods that may finish run the commands that the simulated shell knows,
 ///   such as `exit 42`; true in `dev`
+/// @param readyDelay how long a container takes to become ready, unless an annotation sets that
 /// @param clientCaFile CAs whose client certificates the kubelet accepts, in addition to the
 ///   cluster CA; defaults to `--client-ca-file`
 public record HollowNodesSettings(
@@ -37,6 +39,7 @@ public record HollowNodesSettings(
     @Default("false") boolean yieldToRealNodes,
     @Default("true") boolean requireReferences,
     @Default("false") boolean runCommands,
+    @Default("0s") Duration readyDelay,
     Optional<Path> clientCaFile) {
   public HollowNodesSettings {
     labels = HashTables.copyOf(labels);

@@ -36,6 +36,8 @@ final class HollowPods {
 
   private final String hostAddress;
   private final boolean requiresReferences;
+  private final Duration readyDelay;
+  private final InheritedFailures failures;
   private final HollowNode hollowNode;
   private final HollowCluster cluster;
   private final TypedInformer<Pod> pods;
@@ -55,7 +57,10 @@ final class HollowPods {
       TypedInformer<Pod> pods,
       PodAddresses addresses,
       ReferencedObjects objects,
+      InheritedFailures failures,
       Clock clock) {
+    this.readyDelay = settings.readyDelay();
+    this.failures = failures;
     this.hostAddress = settings.address();
     this.requiresReferences = settings.requireReferences();
     this.hollowNode = hollowNode;
@@ -137,7 +142,9 @@ final class HollowPods {
         AllocatedResources.isResized(pod) && !Pods.hasEnded(pod)
             ? resizes.reserve(pod, ParsedNode.of(hollowNode.report(node.get(), now)))
             : Optional.empty();
-    return simulate(pod, addresses(pod, node.get()), shortage, now, client);
+    // The first update of the status also stores the annotations.
+    Pod withRules = PodAdmission.isNew(pod) ? failures.applyTo(pod) : pod;
+    return simulate(withRules, addresses(pod, node.get()), shortage, now, client);
   }
 
   /// @param shortage why the pod's resize is deferred
@@ -145,7 +152,7 @@ final class HollowPods {
       Pod pod, List<String> podIps, Optional<String> shortage, Instant now, TypedClient client)
       throws SpiException {
     PodRuntime runtime =
-        new PodRuntime(pod, requiresReferences, objects.current(), cluster.processes());
+        new PodRuntime(pod, requiresReferences, readyDelay, objects.current(), cluster.processes());
     PodSimulation.Step step =
         new PodSimulation(pod, hostAddress, podIps, runtime, hollowNode.features(), now)
             .advance(shortage);

@@ -177,7 +177,7 @@ record KubeletEvents(Pod before, Pod after, List<String> mountErrors) {
         }
       }
       default -> {
-        // Only a missing reference has a message; the reason of an annotation has none.
+        // The reason of an annotation may have no message.
         Optional<String> message =
             Optional.of(container.status().state().waiting().message())
                 .filter(text -> !text.isEmpty());

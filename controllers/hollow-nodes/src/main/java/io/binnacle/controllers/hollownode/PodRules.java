@@ -16,13 +16,15 @@ import java.util.Optional;
 /// | rule | value | default |
 /// |---|---|---|
 /// | `require-references` | whether the pod waits for its ConfigMaps and Secrets; for the whole pod | the cluster's setting |
-/// | `start-delay` | how long the pod is in ContainerCreating; for the whole pod | `0s` |
+/// | `start-delay` | how long the pod is in ContainerCreating, or `never`; for the whole pod | `0s` |
 /// | `waiting-reason` | why the container never starts, e.g. `ImagePullBackOff` | it starts |
-/// | `ready-delay` | when it becomes ready after its start, or `never` | `0s` |
+/// | `waiting-message` | the message for that reason | |
+/// | `ready-delay` | when it becomes ready after its start, or `never` | the cluster's setting |
 /// | `duration` | how long it runs, or `forever` | that of its command if simulated, `1s` in Jobs and hooks, `0s` for init containers, otherwise `forever` |
 /// | `exit-code` | its exit code when it ends after `duration` | that of its command if simulated, otherwise `0` |
+/// | `exit-reason`, `exit-message` | what its status says after a failure, e.g. `OOMKilled` | `Error` |
 /// | `failure-probability` | the probability that it ends with `exit-code`, or with 1 if that is 0; otherwise it ends with 0 | |
-/// | `termination-delay` | how long it takes to end when the pod is deleted | `0s` |
+/// | `termination-delay` | how long it takes to end when the pod is deleted; `never` for the whole pod | `0s` |
 /// | `logs` | the text that it logs when it starts | the output of its command, or a message that it is simulated |
 /// | `log-interval-seconds` | the interval at which it logs the text again | never |
 /// | `cpu-usage`, `memory-usage` | its usage in metrics | a tenth of its requests |
@@ -30,7 +32,7 @@ import java.util.Optional;
 /// An ended container is restarted by its restart policy: `duration: 5s` with `exit-code: 1` makes
 /// a crash loop.
 record PodRules(Pod pod) {
-  private static final String PREFIX = "binnacle.io/";
+  static final String PREFIX = "binnacle.io/";
   private static final String NEVER = "never";
   private static final String FOREVER = "forever";
   private static final Duration DURATION_OF_JOBS = Duration.ofSeconds(1);
@@ -50,13 +52,16 @@ record PodRules(Pod pod) {
   /// A rule and the values that it can have.
   private enum Rule {
     REQUIRE_REFERENCES("require-references", "true or false"),
-    START_DELAY("start-delay", "a duration such as 5s"),
+    START_DELAY("start-delay", "a duration or never"),
     WAITING_REASON("waiting-reason", "a reason"),
+    WAITING_MESSAGE("waiting-message", "a message"),
     READY_DELAY("ready-delay", "a duration or never"),
     DURATION("duration", "a duration or forever"),
     EXIT_CODE("exit-code", "a number from 0 to 255"),
+    EXIT_REASON("exit-reason", "a reason"),
+    EXIT_MESSAGE("exit-message", "a message"),
     FAILURE_PROBABILITY("failure-probability", "a number from 0 to 1"),
-    TERMINATION_DELAY("termination-delay", "a duration such as 5s"),
+    TERMINATION_DELAY("termination-delay", "a duration or never"),
     LOG_INTERVAL_SECONDS("log-interval-seconds", "a whole number of seconds"),
     CPU_USAGE("cpu-usage", "a quantity such as 250m"),
     MEMORY_USAGE("memory-usage", "a quantity such as 64Mi");
@@ -71,11 +76,11 @@ record PodRules(Pod pod) {
 
     boolean allows(String value) {
       return switch (this) {
-        case START_DELAY, TERMINATION_DELAY -> isDuration(value);
-        case READY_DELAY -> value.equals(NEVER) || isDuration(value);
+        case START_DELAY, READY_DELAY, TERMINATION_DELAY ->
+            value.equals(NEVER) || isDuration(value);
         case DURATION -> value.equals(FOREVER) || isDuration(value);
         case REQUIRE_REFERENCES -> value.equals("true") || value.equals("false");
-        case WAITING_REASON -> !value.isEmpty();
+        case WAITING_REASON, WAITING_MESSAGE, EXIT_REASON, EXIT_MESSAGE -> !value.isEmpty();
         case EXIT_CODE -> value.matches("\\d{1,3}") && Integer.parseInt(value) <= 255;
         case LOG_INTERVAL_SECONDS -> value.matches("[1-9]\\d{0,5}");
         case CPU_USAGE, MEMORY_USAGE -> Quantity.parse(value).isPresent();
@@ -123,19 +128,26 @@ record PodRules(Pod pod) {
     return find(Rule.REQUIRE_REFERENCES, "", Role.MAIN).map(Boolean::parseBoolean);
   }
 
-  Duration startDelay() {
+  /// Returns nothing if the pod never starts.
+  Optional<Duration> startDelay() {
     return find(Rule.START_DELAY, "", Role.MAIN)
-        .flatMap(GoDuration::parseNonNegative)
-        .orElse(Duration.ZERO);
+        .map(GoDuration::parseNonNegative)
+        .orElse(Optional.of(Duration.ZERO));
+  }
+
+  boolean neverStops() {
+    return find(Rule.TERMINATION_DELAY, "", Role.MAIN).filter(NEVER::equals).isPresent();
   }
 
   /// @param command what the command of the container does, if it is simulated
-  ContainerRules of(String container, Role role, Optional<Outcome> command) {
+  /// @param readyDelay the cluster's setting
+  ContainerRules of(String container, Role role, Optional<Outcome> command, Duration readyDelay) {
     return new ContainerRules(
         find(Rule.WAITING_REASON, container, role),
+        find(Rule.WAITING_MESSAGE, container, role).orElse(""),
         find(Rule.READY_DELAY, container, role)
-            .or(() -> Optional.of("0"))
-            .flatMap(GoDuration::parseNonNegative),
+            .map(GoDuration::parseNonNegative)
+            .orElse(Optional.of(role == Role.MAIN ? readyDelay : Duration.ZERO)),
         find(Rule.DURATION, container, role)
             .map(GoDuration::parseNonNegative)
             .orElseGet(() -> command.map(Outcome::duration).orElseGet(() -> defaultDuration(role))),
@@ -143,6 +155,8 @@ record PodRules(Pod pod) {
             .map(Integer::parseInt)
             .or(() -> command.map(Outcome::exitCode))
             .orElse(0),
+        find(Rule.EXIT_REASON, container, role),
+        find(Rule.EXIT_MESSAGE, container, role).orElse(""),
         find(Rule.FAILURE_PROBABILITY, container, role).map(Double::parseDouble),
         find(Rule.TERMINATION_DELAY, container, role)
             .flatMap(GoDuration::parseNonNegative)

@@ -12,6 +12,7 @@ import io.binnacle.kinds.localprocess.LocalProcesses;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.ContainerStatus;
 import io.binnacle.views.core.v1.Pod;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,6 +24,7 @@ import java.util.Set;
 /// its processes. Records what kept the pod from starting. Confined to one thread.
 final class PodRuntime {
   private final Pod pod;
+  private final Duration readyDelay;
   private final boolean requiresReferences;
 
   /// False if an annotation shows that the user knows about missing references.
@@ -37,8 +39,15 @@ final class PodRuntime {
   private boolean isBlocked;
 
   /// @param requiresReferences the cluster's setting, which an annotation of the pod overrides
-  PodRuntime(Pod pod, boolean requiresReferences, Lookup objects, Processes processes) {
+  /// @param readyDelay another such setting
+  PodRuntime(
+      Pod pod,
+      boolean requiresReferences,
+      Duration readyDelay,
+      Lookup objects,
+      Processes processes) {
     this.pod = pod;
+    this.readyDelay = readyDelay;
     Optional<Boolean> annotation = new PodRules(pod).requiresReferences();
     this.requiresReferences = annotation.orElse(requiresReferences);
     this.checksReferences = annotation.orElse(true);
@@ -96,6 +105,10 @@ final class PodRuntime {
   Optional<Integer> exitCode(ContainerStatus status) {
     String id = status.containerID();
     return id.isEmpty() ? Optional.empty() : processes.exitCode(pod.key(), id);
+  }
+
+  Duration readyDelay() {
+    return readyDelay;
   }
 
   LocalProcesses localProcesses() {

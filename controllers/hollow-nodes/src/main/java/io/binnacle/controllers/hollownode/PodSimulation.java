@@ -4,6 +4,7 @@ import io.binnacle.controllers.hollownode.PodPhase.SimulatedContainer;
 import io.binnacle.controllers.hollownode.PodRules.Role;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer;
 import io.binnacle.controllers.hollownode.kubelet.PodContainer.Kind;
+import io.binnacle.kinds.localprocess.LocalProcess;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.core.v1.ContainerStatus;
@@ -80,6 +81,9 @@ final class PodSimulation {
   }
 
   private Step advance() {
+    if (pod.isBeingDeleted() && new PodRules(pod).neverStops()) {
+      return new Step(pod, Optional.empty(), /* isOver= */ false);
+    }
     boolean isOver = pod.isBeingDeleted() && gracePeriod() > 0;
     if (Pods.hasEnded(pod)) {
       return new Step(pod, Optional.empty(), isOver);
@@ -91,17 +95,18 @@ final class PodSimulation {
     if (deletion.isPresent() || isTooLate) {
       return terminate(startTime, deletion, isOver);
     }
-    Instant networkTime = startTime.plus(new PodRules(pod).startDelay());
+    Optional<Instant> networkTime = new PodRules(pod).startDelay().map(startTime::plus);
     // The kubelet mounts the volumes once, before it creates the sandbox that has the address.
     boolean hasVolumes =
         !pod.status().podIP().isEmpty() || hasStartedBefore() || runtime.mountVolumes();
-    boolean hasNetwork = hasVolumes && !podAddresses.isEmpty() && !networkTime.isAfter(now);
+    boolean hasNetwork =
+        hasVolumes
+            && !podAddresses.isEmpty()
+            && networkTime.filter(time -> !time.isAfter(now)).isPresent();
     List<SimulatedContainer> init = new ArrayList<>();
     List<Instant> changes = new ArrayList<>();
     deadline.ifPresent(changes::add);
-    if (networkTime.isAfter(now)) {
-      changes.add(networkTime);
-    }
+    networkTime.filter(now::isBefore).ifPresent(changes::add);
     Optional<Instant> restartEnd = RestartAllContainers.end(pod).filter(now::isBefore);
     boolean mayStart = hasNetwork && restartEnd.isEmpty();
     for (SimulatedContainer container : before(Kind.INIT)) {
@@ -171,6 +176,17 @@ final class PodSimulation {
 
   private boolean hasStartedBefore() {
     return pod.status().containerStatuses().anyMatch(status -> !status.containerID().isEmpty());
+  }
+
+  /// Whether the pod comes from a cluster dump, and has not restarted since.
+  private boolean wasStartedByKubelet() {
+    return pod.status()
+        .containerStatuses()
+        .anyMatch(
+            status ->
+                !status.containerID().isEmpty()
+                    && !status.containerID().startsWith(ContainerSimulation.ID_PREFIX)
+                    && !LocalProcess.isLocal(status.containerID()));
   }
 
   /// Whether the regular containers no longer depend on the init containers.
@@ -243,11 +259,13 @@ final class PodSimulation {
         pod.status()
             .withPhase(phase)
             .withStartTime(startTime)
-            .withHostIP(hostAddress)
-            .withHostIPs(List.of(new HostIP().withIp(hostAddress)))
             .withConditions(
                 new PodConditions(pod, phase, containers.init(), containers.main(), now)
                     .update(hasNetwork, containers.restartEnd()));
+    if (status.hostIP().isEmpty() || !wasStartedByKubelet()) {
+      status =
+          status.withHostIP(hostAddress).withHostIPs(List.of(new HostIP().withIp(hostAddress)));
+    }
     if (pod.metadata().generation() > 0) {
       status = status.withObservedGeneration(pod.metadata().generation());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.views.core.v1.Node;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ class HollowNodeTest {
           false,
           false,
           false,
+          Duration.ZERO,
           Optional.empty());
 
   private static HollowNode kubelet(String version) {

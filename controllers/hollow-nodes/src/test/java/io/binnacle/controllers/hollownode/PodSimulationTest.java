@@ -18,6 +18,7 @@ import io.binnacle.spi.value.Value;
 import io.binnacle.views.AnyObject;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.meta.v1.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,11 @@ class PodSimulationTest {
         new ReferencedObjects(_ -> Optional.empty(), 0, MemoryAccounting.NONE);
     PodRuntime runtime =
         new PodRuntime(
-            Pod.of(pod), false, objects.current(), new Processes(false, objects, _ -> {}));
+            Pod.of(pod),
+            false,
+            Duration.ZERO,
+            objects.current(),
+            new Processes(false, objects, _ -> {}));
     return new PodSimulation(
             Pod.of(pod),
             "10.0.0.1",

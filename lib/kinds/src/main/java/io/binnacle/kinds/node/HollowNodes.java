@@ -37,6 +37,19 @@ public final class HollowNodes {
     return node.hasTextAt("true", "metadata", "annotations", HOLLOW_ANNOTATION);
   }
 
+  /// Whether a Node is hollow and reports the version of the servers, and not one that a user or a
+  /// dump has set.
+  public static boolean followsServers(ObjectValue node) {
+    String kubelet = node.text("status", "nodeInfo", "kubeletVersion").orElse("");
+    return isHollow(node)
+        && node.hasTextAt(runtimeOf(kubelet), "status", "nodeInfo", "containerRuntimeVersion");
+  }
+
+  /// Returns the container runtime that a hollow node reports with its own kubelet version.
+  public static String runtimeOf(String kubeletVersion) {
+    return "hollow://" + kubeletVersion.replaceFirst("^v", "");
+  }
+
   public static boolean isExported(ObjectValue node) {
     return node.hasTextAt("true", "metadata", "annotations", EXPORTED_ANNOTATION);
   }

@@ -18,6 +18,9 @@ public final class SimulatedVolumes {
   /// The annotation that names the provisioner of a volume.
   public static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
 
+  /// On an exported claim that its provisioner had failed to serve, and that stays `Pending`.
+  public static final String STUCK_ANNOTATION = "binnacle.io/provisioning-stuck";
+
   private SimulatedVolumes() {}
 
   public static boolean isSimulated(PersistentVolume volume) {

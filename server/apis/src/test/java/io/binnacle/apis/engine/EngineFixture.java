@@ -1,6 +1,5 @@
 package io.binnacle.apis.engine;
 
-import io.binnacle.kernel.registry.ServedNames;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.EngineOptions;
 import io.binnacle.apis.KubernetesApi;
@@ -31,6 +30,7 @@ import io.binnacle.kernel.metrics.StorageMetrics;
 import io.binnacle.kernel.operation.OperationDispatcher;
 import io.binnacle.kernel.registry.CachedObjectReader;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.ServedNames;
 import io.binnacle.kernel.registry.StoredResource;
 import io.binnacle.kernel.time.ServerTime;
 import io.binnacle.kernel.write.AdmissionControl;

@@ -1,7 +1,9 @@
 package io.binnacle.clients.egress;
 
 import io.binnacle.clients.http.Dialer;
+import io.binnacle.clients.http.OutboundException;
 import io.binnacle.spi.SpiException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +13,26 @@ public final class EgressSelector {
   private final EgressConfiguration configuration;
   private final Map<String, Tunnel> tunnels = new TreeMap<>();
 
+  private final Dialer withoutTunnel;
+
   public EgressSelector(EgressConfiguration configuration) {
+    this(configuration, Dialer.DIRECT);
+  }
+
+  /// Returns a selector whose dialers fail without touching the network.
+  public static EgressSelector offline() {
+    return new EgressSelector(
+        EgressConfiguration.NONE,
+        (address, _, _) -> {
+          throw OutboundException.whileConnecting(
+              "dial tcp %s:%d: this server opens no connections"
+                  .formatted(address.getHostString(), address.getPort()),
+              new ConnectException("offline"));
+        });
+  }
+
+  private EgressSelector(EgressConfiguration configuration, Dialer withoutTunnel) {
+    this.withoutTunnel = withoutTunnel;
     this.configuration = configuration;
     configuration
         .selections()
@@ -44,7 +65,7 @@ public final class EgressSelector {
 
   private Dialer dialer(String selection) {
     Tunnel tunnel = tunnels.get(selection);
-    return tunnel == null ? Dialer.DIRECT : tunnel;
+    return tunnel == null ? withoutTunnel : tunnel;
   }
 
   /// Returns the tunnels that connections to backends can use.

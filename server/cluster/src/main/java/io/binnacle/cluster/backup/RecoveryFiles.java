@@ -45,6 +45,22 @@ public record RecoveryFiles(
     return NAME.matcher(name).matches();
   }
 
+  /// Returns the content of the file that a setting had as its value.
+  public Optional<Bytes> contentOf(String setting, String path) {
+    return nameOf(setting, path).map(files::get);
+  }
+
+  /// Returns the name among [#files] of the file that a setting had as its value.
+  public Optional<String> nameOf(String setting, String path) {
+    String prefix = CONFIGURATION + "/" + setting;
+    return settings.stream()
+        .flatMap(recorded -> recorded.files().entrySet().stream())
+        .filter(file -> file.getKey().startsWith(prefix) && file.getValue().equals(path))
+        .map(Map.Entry::getKey)
+        .filter(files::containsKey)
+        .findFirst();
+  }
+
   byte[] encode() {
     return Json.write(this);
   }

@@ -58,7 +58,7 @@ public final class BackupDirectory {
 
   /// Returns the finished scheduled backups of any cluster, the oldest first. Those with a time in
   /// the future, from a clock that was ahead, count as the oldest.
-  static List<Path> allIn(Path directory, Instant now) throws IOException {
+  public static List<Path> allIn(Path directory, Instant now) throws IOException {
     List<Path> future = new ArrayList<>();
     List<Path> past = new ArrayList<>();
     for (Path file : DurableDirectory.list(directory)) {

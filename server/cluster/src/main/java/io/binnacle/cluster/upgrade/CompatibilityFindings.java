@@ -2,6 +2,7 @@ package io.binnacle.cluster.upgrade;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.binnacle.spi.SpiException;
 import io.binnacle.spi.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -109,6 +110,25 @@ public final class CompatibilityFindings {
     private final List<String> examples = new ArrayList<>();
 
     private long count;
+  }
+
+  /// Requests the parts of a scan.
+  @FunctionalInterface
+  public interface Parts {
+    /// @param position empty for the first part
+    Part from(String position) throws SpiException;
+  }
+
+  /// Returns the findings of a whole scan.
+  public static CompatibilityFindings collect(Parts parts) throws SpiException {
+    CompatibilityFindings findings = new CompatibilityFindings();
+    Optional<String> position = Optional.of("");
+    while (position.isPresent()) {
+      Part part = parts.from(position.get());
+      findings.addAll(part.summary());
+      position = part.next();
+    }
+    return findings;
   }
 
   void add(Cause cause, ObjectKey object) {

@@ -19,14 +19,14 @@ final class KubeletSkew {
 
   private KubeletSkew() {}
 
-  /// Skips hollow nodes, which follow the servers, and Nodes that report no Kubernetes version.
+  /// Skips the hollow nodes that follow the servers, and Nodes that report no Kubernetes version.
   static List<PreflightFinding> of(VersionStep step, Iterable<ObjectValue> nodes) {
     Map<Integer, List<String>> byMinor = new TreeMap<>();
     int target = step.to().version().minor();
     for (ObjectValue node : nodes) {
       Matcher version =
           VERSION.matcher(node.text("status", "nodeInfo", "kubeletVersion").orElse(""));
-      if (version.matches() && !HollowNodes.isHollow(node)) {
+      if (version.matches() && !HollowNodes.followsServers(node)) {
         int minor = Integer.parseInt(version.group(1));
         if (minor > target || minor < target - MAX_MINORS_OLDER) {
           byMinor.computeIfAbsent(minor, _ -> new ArrayList<>()).add(Metadata.name(node));

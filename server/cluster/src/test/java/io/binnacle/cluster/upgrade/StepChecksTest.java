@@ -95,6 +95,8 @@ class StepChecksTest {
             node("simulated", "fake"),
             node("hollow", "v1.36.3")
                 .withAt(
+                    Value.of("hollow://1.36.3"), "status", "nodeInfo", "containerRuntimeVersion")
+                .withAt(
                     Value.of("true"), "metadata", "annotations", HollowNodes.HOLLOW_ANNOTATION));
 
     assertThat(KubeletSkew.of(from136("1.37"), nodes))

@@ -2,15 +2,18 @@ package io.binnacle.server.encryption;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
+import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.EncryptionConfiguration;
 import io.binnacle.encryption.EncryptionConfiguration.Rule;
 import io.binnacle.encryption.EncryptionFactory;
 import io.binnacle.encryption.EncryptionMetrics;
 import io.binnacle.encryption.EncryptionProvider;
+import io.binnacle.encryption.SecretsKeyFile;
 import io.binnacle.encryption.StorageResources;
 import io.binnacle.encryption.ValueEncryption;
 import io.binnacle.kernel.metrics.Metrics;
+import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.Bytes;
@@ -23,6 +26,9 @@ import java.util.stream.Stream;
 
 /// The encryption of stored objects while no server runs.
 public final class OfflineEncryption implements AutoCloseable {
+  /// The key of the setting that names the `EncryptionConfiguration`.
+  public static final String PROVIDER_CONFIG = "encryption-provider-config";
+
   private final Metrics metrics;
   private final ValueEncryption values;
 
@@ -61,6 +67,34 @@ public final class OfflineEncryption implements AutoCloseable {
         new EncryptionConfiguration(
             configuration.rules().stream().map(OfflineEncryption::withoutKeyServices).toList()),
         clock);
+  }
+
+  /// Returns the local keys that a backup contains; none if its configuration is invalid.
+  public static ValueEncryption ofBackup(RecoveryFiles backup, Clock clock) {
+    Optional<Bytes> content =
+        backup
+            .settings()
+            .flatMap(recorded -> Optional.ofNullable(recorded.settings().get(PROVIDER_CONFIG)))
+            .flatMap(path -> backup.contentOf(PROVIDER_CONFIG, path));
+    Optional<Bytes> generated =
+        Optional.ofNullable(backup.files().get(RecoveryFiles.PKI + "/" + SecretsKeyFile.NAME));
+    Optional<String> keyProvider =
+        backup.settings().flatMap(recorded -> keyProviderAmong(recorded.sections().stream()));
+    // Local keys need nothing that is closed.
+    try (OfflineEncryption encryption = ofLocalKeys(content, generated, keyProvider, clock)) {
+      return encryption.values();
+    } catch (SpiException invalid) {
+      return new ValueEncryption(Encryption.none(resources()));
+    }
+  }
+
+  /// Returns the key provider that has one of these sections of a configuration file.
+  public static Optional<String> keyProviderAmong(Stream<String> sections) {
+    String prefix = ExtensionPoint.ENCRYPTION.key() + ".";
+    return sections
+        .filter(section -> section.startsWith(prefix))
+        .map(section -> section.substring(prefix.length()))
+        .findFirst();
   }
 
   private static EncryptionConfiguration parse(

@@ -20,6 +20,8 @@ import java.util.function.UnaryOperator;
 ///   `BinnacleServer.listen` is called
 /// @param finalizesObjects whether the server empties deleted namespaces and protects ServiceCIDRs
 ///   that are in use; kube-apiserver leaves both to kube-controller-manager
+/// @param isCopy whether the server has the objects of another cluster. It then connects to no
+///   kubelet, Pod, Service or webhook, and its program can restart it in memory for an upgrade
 /// @param issuerClock keeps client certificates valid when `time` runs ahead
 public record ServerEnvironment(
     ServerTime time,
@@ -28,6 +30,7 @@ public record ServerEnvironment(
     UnaryOperator<StorageBackend> storage,
     boolean listensAtStart,
     boolean finalizesObjects,
+    boolean isCopy,
     Optional<IssuerClock> issuerClock) {
   /// The clock by which some client certificates were issued. They are also accepted if they are
   /// valid by this clock.
@@ -44,19 +47,27 @@ public record ServerEnvironment(
         UnaryOperator.identity(),
         /* listensAtStart= */ true,
         /* finalizesObjects= */ true,
+        /* isCopy= */ false,
         Optional.empty());
   }
 
   /// Returns the same environment with another interceptor of requests.
   public ServerEnvironment withRequests(RequestInterceptor interceptor) {
     return new ServerEnvironment(
-        time, interceptor, webhooks, storage, listensAtStart, finalizesObjects, issuerClock);
+        time,
+        interceptor,
+        webhooks,
+        storage,
+        listensAtStart,
+        finalizesObjects,
+        isCopy,
+        issuerClock);
   }
 
   /// Returns the same environment with another wrapper of the store.
   public ServerEnvironment withStorage(UnaryOperator<StorageBackend> wrapper) {
     return new ServerEnvironment(
-        time, requests, webhooks, wrapper, listensAtStart, finalizesObjects, issuerClock);
+        time, requests, webhooks, wrapper, listensAtStart, finalizesObjects, isCopy, issuerClock);
   }
 
   /// Returns the same environment for a server that opens no port at startup.
@@ -68,6 +79,7 @@ public record ServerEnvironment(
         storage,
         /* listensAtStart= */ false,
         finalizesObjects,
+        isCopy,
         issuerClock);
   }
 
@@ -80,6 +92,7 @@ public record ServerEnvironment(
         storage,
         listensAtStart,
         /* finalizesObjects= */ false,
+        isCopy,
         issuerClock);
   }
 }

@@ -58,7 +58,9 @@ public record ServerRuntime(
         background,
         new PostStartHooks(),
         new LocalProcesses(System::nanoTime),
-        new EgressSelector(options.connections().egress()),
+        environment.isCopy()
+            ? EgressSelector.offline()
+            : new EgressSelector(options.connections().egress()),
         lifecycle);
   }
 

@@ -86,7 +86,7 @@ public final class VersionServices {
   }
 
   private boolean canChangeVersion() {
-    return !options.ephemeral() || servers.mayHaveOthers();
+    return !options.ephemeral() || servers.mayHaveOthers() || runtime.environment().isCopy();
   }
 
   private void saveHint(KubernetesRelease recorded) {

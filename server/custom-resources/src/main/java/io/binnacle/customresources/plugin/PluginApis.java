@@ -1,8 +1,5 @@
 package io.binnacle.customresources.plugin;
 
-import java.util.TreeMap;
-import java.util.NavigableMap;
-import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.apis.apiextensions.PluginConversion;
 import io.binnacle.customresources.CustomResource;
 import io.binnacle.customresources.PluginOperations;
@@ -16,6 +13,7 @@ import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.ResourceHandlers.Route;
 import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.rendering.ComputedRendering;
+import io.binnacle.kernel.resource.GroupResource;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.api.ComputedResource;
 import io.binnacle.spi.api.Subresource;
@@ -27,7 +25,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Puts the APIs of plugins into the catalog, together with the resources of CRDs. Thread-safe.

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// Who made a change.
 ///
-/// @param evidence what the name was inferred from; empty if `managedFields` records it
+/// @param evidence what the name was inferred from; empty if it was recorded
 record Actor(String name, Optional<String> evidence) {
   private static final int MAX_NAME_LENGTH = 128;
 

@@ -42,11 +42,12 @@ public final class RetainedChanges {
 
   private final StorageBackend storage;
   private final RevisionTimes times;
+  private final Deleters deleters;
   private final boolean limitsSecrets;
 
   /// Receives the changes in order, on the thread of a subscription, with the request's memory.
   @FunctionalInterface
-  interface Reader {
+  public interface Reader {
     /// @return false to stop
     /// @throws ApiException to fail the request
     boolean read(long revision, Event event);
@@ -54,14 +55,31 @@ public final class RetainedChanges {
 
   /// @param storage returns decrypted values
   /// @param limitsSecrets whether the store keeps its history for longer than Kubernetes does
-  public RetainedChanges(StorageBackend storage, RevisionTimes times, boolean limitsSecrets) {
+  public RetainedChanges(
+      StorageBackend storage, RevisionTimes times, Deleters deleters, boolean limitsSecrets) {
+    this.deleters = deleters;
     this.limitsSecrets = limitsSecrets;
     this.storage = storage;
     this.times = times;
   }
 
-  Optional<Instant> timeOf(long revision) {
+  /// Returns when this server received a revision; empty if that was before its start.
+  public Optional<Instant> timeOf(long revision) {
     return times.of(revision);
+  }
+
+  /// Returns the user whose delete request has written a revision, if this server has handled it.
+  public Optional<String> deleterOf(long revision) {
+    return deleters.of(revision);
+  }
+
+  /// Returns the revision of the last write that any server has acknowledged.
+  public long newestRevision() {
+    try {
+      return storage.store().revision(Consistency.LINEARIZABLE);
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
   }
 
   /// Reads the retained changes after one revision, up to and including another. Skips values that
@@ -71,6 +89,44 @@ public final class RetainedChanges {
   ///   than a reader that ignores the others, whose values may have to be loaded from files
   /// @return the revision after which no change is missing; above `after` if that is compacted
   long read(
+      KeyRange range,
+      Predicate<Bytes> keys,
+      long after,
+      long last,
+      Deadline deadline,
+      Reader reader) {
+    return readAll(
+        range,
+        keys,
+        after,
+        last,
+        deadline,
+        (revision, event) -> !isReadable(event) || reader.read(revision, event));
+  }
+
+  /// As [#read], for the newest object with a key. A replay passes the changes of all other keys
+  /// too, so it covers only the revisions from the object's creation to its last change.
+  long readNewest(Bytes key, long after, long last, Deadline deadline, Reader reader) {
+    KeyRange range = KeyRange.single(key);
+    Optional<Entry> current;
+    try {
+      Page page = listKeys(range, Consistency.LOCAL, deadline);
+      current =
+          page.entries().stream()
+              .filter(entry -> entry.modRevision() <= last && last <= page.revision())
+              .findFirst();
+    } catch (StorageException e) {
+      throw StorageErrors.translate(e);
+    }
+    long from = Math.max(after, current.map(entry -> entry.createRevision() - 1).orElse(0L));
+    long start =
+        read(
+            range, _ -> true, from, current.map(Entry::modRevision).orElse(last), deadline, reader);
+    return start > from ? start : Math.max(after, Math.min(from, compactedRevision()));
+  }
+
+  /// As [#read], but also passes on the values that cannot be decrypted.
+  public long readAll(
       KeyRange range,
       Predicate<Bytes> keys,
       long after,
@@ -189,7 +245,6 @@ public final class RetainedChanges {
           if (done.getCount() > 0
               && batch.revision() <= last
               && keys.test(event.key())
-              && isReadable(event)
               && !memory.during(() -> reader.read(batch.revision(), event))) {
             done.countDown();
           }
@@ -217,7 +272,7 @@ public final class RetainedChanges {
     }
   }
 
-  static Optional<Entry> entryAfter(Event event) {
+  public static Optional<Entry> entryAfter(Event event) {
     return event instanceof Event.Put put ? Optional.of(put.entry()) : Optional.empty();
   }
 

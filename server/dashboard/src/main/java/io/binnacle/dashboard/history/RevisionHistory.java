@@ -13,7 +13,6 @@ import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.Event;
-import io.binnacle.spi.storage.KeyRange;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
@@ -73,9 +72,9 @@ public final class RevisionHistory {
     Revision.Detail detail =
         new Revision.Detail(
             ObjectDiff.MAX_CHANGES, MAX_VALUE_LENGTH, secrets.forResource(definition.address()));
-    KeyRange keys = KeyRange.single(Bytes.utf8(ObjectStore.keyOf(definition, key)));
+    Bytes stored = Bytes.utf8(ObjectStore.keyOf(definition, key));
     RevisionHistory history = new RevisionHistory();
-    long first = changes.read(keys, _ -> true, range.after(), range.last(), deadline, history::add);
+    long first = changes.readNewest(stored, range.after(), range.last(), deadline, history::add);
     long start = Math.max(first, history.edits.lastDropped());
     long horizon = Math.max(start, history.statusUpdates.lastDropped());
     List<Change> kept =
@@ -132,7 +131,10 @@ public final class RevisionHistory {
       ObjectMemory.reserveToRead(batch.stream().mapToLong(Change::heapSize).sum());
       for (Revision revision : served(batch, conversion)) {
         RevisionReport report = revision.report(changes.timeOf(revision.number()), detail);
-        revisions.add(report.attributedTo(deletions.add(revision)));
+        revisions.add(
+            report
+                .by(changes.deleterOf(revision.number()).map(Actor::recorded))
+                .attributedTo(deletions.add(revision)));
       }
     }
     return revisions;

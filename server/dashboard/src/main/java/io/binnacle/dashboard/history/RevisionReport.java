@@ -26,7 +26,12 @@ record RevisionReport(
 
   /// Adds the actor of a deletion, if that is known by now.
   RevisionReport attributedTo(Optional<DeletionActors.Request> deletion) {
-    Optional<Actor> known = actor.or(() -> deletion.flatMap(DeletionActors.Request::actor));
+    return by(deletion.flatMap(DeletionActors.Request::actor));
+  }
+
+  /// Adds an actor, unless it has one.
+  RevisionReport by(Optional<Actor> other) {
+    Optional<Actor> known = actor.or(() -> other);
     return new RevisionReport(
         revision,
         type,

@@ -47,8 +47,10 @@ public final class Problems {
   /// included for any namespace, except the other Namespaces and the Nodes without its Pods.
   ///
   /// @param namespace empty for all namespaces
+  /// @param listsEach whether to return all problems, without merging those that are alike
   /// @throws ApiException 404 if the user can see that the namespace does not exist
-  public static Overview find(UserObjects objects, String namespace, Instant now) {
+  public static Overview find(
+      UserObjects objects, String namespace, boolean listsEach, Instant now) {
     ResourceDefinition namespaces = objects.resource(Inventory.NAMESPACES);
     ObjectKey key = new ObjectKey("", namespace);
     if (!namespace.isEmpty() && objects.may("get", namespaces, key)) {
@@ -61,7 +63,7 @@ public final class Problems {
             .filter(name -> !inventory.mayList(name))
             .filter(name -> Category.of(name) != Category.OTHER || EXPECTED.contains(name))
             .toList();
-    return of(inventory, namespace, forbidden, now);
+    return of(inventory, namespace, forbidden, listsEach, now);
   }
 
   /// Returns the worst problems of some objects, such as a workload and its dependents.
@@ -115,10 +117,15 @@ public final class Problems {
         !object.resourceName().equals(Inventory.NODES) || used.contains(object.key().name());
   }
 
-  static Overview of(Inventory inventory, String namespace, List<String> forbidden, Instant now) {
+  static Overview of(
+      Inventory inventory,
+      String namespace,
+      List<String> forbidden,
+      boolean listsEach,
+      Instant now) {
     Causes causes = new Causes(inventory, concerns(namespace, inventory), now);
-    List<Problem> all = Floods.merge(causes.problems());
-    List<ProblemReport> shown = reports(all, MAX_PROBLEMS, now);
+    List<Problem> all = listsEach ? causes.problems() : Floods.merge(causes.problems());
+    List<ProblemReport> shown = reports(all, listsEach ? all.size() : MAX_PROBLEMS, now);
     return new Overview(
         shown,
         all.size() - shown.size(),

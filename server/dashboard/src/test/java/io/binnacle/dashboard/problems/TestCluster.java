@@ -124,7 +124,7 @@ final class TestCluster {
   }
 
   ObjectValue report() {
-    return Json.tree(Problems.of(new Inventory(objects), selectedNamespace, List.of(), NOW));
+    return Json.tree(Problems.of(new Inventory(objects), selectedNamespace, List.of(), false, NOW));
   }
 
   /// Returns lines such as `error CrashLoopBackOff Deployment web (3 Pod): message`.

@@ -38,6 +38,7 @@ final class ControllerSettings {
           ControllerOptions.HOLLOW_METRICS,
           SimulatedAddresses.INGRESS_CONTROLLER);
 
+  private static final String VOLUME_BINDER = "persistentvolume-binder-controller";
   private static final String CLEANUP = "simulation-cleanup-controller";
 
   /// Controllers of upstream whose work the API server always does. `--controllers` accepts their
@@ -108,7 +109,11 @@ final class ControllerSettings {
       if (runs(Setting.CONTROLLERS, name)) {
         ObjectValue derived =
             name.equals(CLEANUP) ? cleanupSettings(selected) : derivedSettings(name);
-        choices.add(choice(Setting.CONTROLLERS, name, derived));
+        choices.add(
+            choice(
+                Setting.CONTROLLERS,
+                name,
+                simulation == Simulation.DUMP ? forDump(name, derived, selected) : derived));
       }
     }
     if (!configuration.text(Setting.SCHEDULER).equals("false")
@@ -128,6 +133,17 @@ final class ControllerSettings {
               }));
     }
     return choices;
+  }
+
+  /// A dump has neither the provisioners nor the metrics of its cluster.
+  private static ObjectValue forDump(String name, ObjectValue settings, List<String> selected) {
+    return switch (name) {
+      case VOLUME_BINDER -> settings.with("simulate-all-provisioners", Value.of(true));
+      case "horizontal-pod-autoscaler-controller" ->
+          settings.with(
+              "use-metrics", Value.of(selected.contains(ControllerOptions.HOLLOW_METRICS)));
+      default -> settings;
+    };
   }
 
   private List<String> impliedFlags(List<ExtensionChoice> enabled) {
@@ -322,7 +338,7 @@ final class ControllerSettings {
 
   /// Returns the settings of a controller that follow from settings of the server.
   private ObjectValue derivedSettings(String name) throws ConfigurationException {
-    if (name.equals("persistentvolume-binder-controller")) {
+    if (name.equals(VOLUME_BINDER)) {
       return ObjectValue.of("simulated-volumes", Value.of(hasHollowNodes()));
     }
     if (name.equals("serviceaccount-token-controller")) {

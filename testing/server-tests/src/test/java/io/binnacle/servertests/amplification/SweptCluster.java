@@ -70,6 +70,7 @@ final class SweptCluster implements AutoCloseable {
         UnaryOperator.identity(),
         /* listensAtStart= */ false,
         /* finalizesObjects= */ true,
+        /* isCopy= */ false,
         Optional.empty());
   }
 

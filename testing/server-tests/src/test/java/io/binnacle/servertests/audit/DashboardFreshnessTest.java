@@ -40,6 +40,7 @@ class DashboardFreshnessTest {
             },
             /* listensAtStart= */ true,
             /* finalizesObjects= */ true,
+            /* isCopy= */ false,
             /* issuerClock= */ Optional.empty());
     server = new AuditedServer(folder, environment);
   }

@@ -89,6 +89,11 @@ public final class ApiClient implements AutoCloseable {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
+  /// Percent-encodes the segments of a path.
+  public static String escapedPath(String path) {
+    return escaped(path).replace("%2F", "/");
+  }
+
   /// The trusted CA as PEM; empty when the Java runtime's CAs, or all servers, are trusted.
   public Optional<String> ca() {
     return kubeconfig.ca();

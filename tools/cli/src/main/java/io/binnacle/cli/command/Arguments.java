@@ -67,7 +67,7 @@ public record Arguments(Map<String, String> values, Set<String> explicitFlags) {
 
   /// Returns the words of [Parameter#remainingWords] or [Parameter#oneOrMore].
   public List<String> words(String name) {
-    return List.of(get(name).split(WORD_SEPARATOR, -1));
+    return values.containsKey(name) ? List.of(get(name).split(WORD_SEPARATOR, -1)) : List.of();
   }
 
   /// Returns the value of a parameter as a path.

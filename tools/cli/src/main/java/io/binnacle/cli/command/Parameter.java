@@ -12,18 +12,27 @@ import java.util.Optional;
 /// @param defaultValue a flag's default; empty for none
 /// @param repeatable whether the flag may be given several times
 /// @param shortName another name of the flag, such as `-o`
+/// @param isOptional whether an argument may be left out
 public record Parameter(
     String name,
     String label,
     String description,
     String defaultValue,
     boolean repeatable,
-    Optional<String> shortName) {
+    Optional<String> shortName,
+    boolean isOptional) {
   private static final String NO_DEFAULT = "";
 
   Parameter(
       String name, String label, String description, String defaultValue, boolean repeatable) {
-    this(name, label, description, defaultValue, repeatable, Optional.empty());
+    this(
+        name,
+        label,
+        description,
+        defaultValue,
+        repeatable,
+        Optional.empty(),
+        /* isOptional= */ false);
   }
 
   public static Parameter flag(String name, String label, String description) {
@@ -59,6 +68,19 @@ public record Parameter(
     return new Parameter(name, noLabel, description, NO_DEFAULT, /* repeatable= */ true);
   }
 
+  /// As [#remainingWords], for a command that can do without them.
+  public static Parameter optionalWords(String name, String description) {
+    String noLabel = "";
+    return new Parameter(
+        name,
+        noLabel,
+        description,
+        NO_DEFAULT,
+        /* repeatable= */ true,
+        Optional.empty(),
+        /* isOptional= */ true);
+  }
+
   /// Returns a last argument that takes several words, which flags may follow. [Arguments#words]
   /// returns them.
   public static Parameter oneOrMore(String name, String description) {
@@ -70,7 +92,8 @@ public record Parameter(
   }
 
   public Parameter withShortName(String other) {
-    return new Parameter(name, label, description, defaultValue, repeatable, Optional.of(other));
+    return new Parameter(
+        name, label, description, defaultValue, repeatable, Optional.of(other), isOptional);
   }
 
   /// Returns the names of a flag, the short one first.

@@ -81,24 +81,37 @@ public final class TargetServer {
       Configuration configuration, CommandEnvironment environment) throws SpiException {
     Path data = DirectoryTrust.dataDirectory(configuration);
     if (!hasKubeconfigSetting(configuration)) {
-      if (!configuration.isSet(Setting.DATA_DIR) && hasAdminKubeconfig(configuration)) {
-        Optional<Target> current = currentContext(environment);
-        if (current.isPresent()) {
-          requireSameDefaults(ofDataDirectory(configuration), current.get(), configuration);
-        }
+      Optional<Target> current =
+          configuration.isSet(Setting.DATA_DIR) ? Optional.empty() : currentContext(environment);
+      if (current.isEmpty()) {
+        return Optional.of(data);
       }
-      return Optional.of(data);
+      if (hasAdminKubeconfig(configuration)) {
+        requireSameDefaults(ofDataDirectory(configuration), current.get(), configuration);
+        return Optional.of(data);
+      }
+      String context = current.get().kubeconfig().currentContextName().orElseThrow();
+      return directoryOfNamedCluster(context, current.get(), environment)
+          .or(() -> Optional.of(data));
     }
     Target target = select(configuration, environment);
     if (configuration.isSet(Setting.CONTEXT)) {
       Optional<Path> named =
-          namedClusterKubeconfig(configuration.text(Setting.CONTEXT), environment);
-      if (named.isPresent() && ofNamedCluster(named.get()).server().equals(target.server())) {
-        return named.map(Path::getParent);
+          directoryOfNamedCluster(configuration.text(Setting.CONTEXT), target, environment);
+      if (named.isPresent()) {
+        return named;
       }
     }
     return hasAdminKubeconfig(configuration) && ofDataDirectory(configuration).isSameCluster(target)
         ? Optional.of(data)
+        : Optional.empty();
+  }
+
+  private static Optional<Path> directoryOfNamedCluster(
+      String context, Target target, CommandEnvironment environment) throws SpiException {
+    Optional<Path> named = namedClusterKubeconfig(context, environment);
+    return named.isPresent() && ofNamedCluster(named.get()).server().equals(target.server())
+        ? named.map(Path::getParent)
         : Optional.empty();
   }
 

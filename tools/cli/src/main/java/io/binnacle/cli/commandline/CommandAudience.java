@@ -6,14 +6,14 @@ import java.util.List;
 record CommandAudience(String title, List<String> commands) {
   static final List<CommandAudience> ALL =
       List.of(
-          of("Local Development Commands", "dev cluster ui history validate"),
+          of("Local Development Commands", "dev cluster ui history validate rehearse"),
           of("Operator Developer Commands", "run with-cluster envtest envtest-assets kit explore"),
           of(
               "Administrator Commands",
               "init server member node status doctor log-level kubernetes kubeconfig token certs secrets"),
           of(
               "Backup and Storage Commands",
-              "backup restore verify scrub defragment recover adopt bump-revision migrate import export"),
+              "backup undelete restore verify scrub defragment recover adopt bump-revision migrate import export"),
           of("Other Commands", "config plugins aot-cache version completion"));
 
   private static CommandAudience of(String title, String commands) {

@@ -21,7 +21,8 @@ record CommandHelp(String path, CommandDefinition definition) {
       String program = "";
       for (Parameter parameter : definition.parameters()) {
         if (parameter.takesRemainingWords()) {
-          program = " -- " + parameter.name() + " [ARG...]";
+          String words = "-- " + parameter.name() + " [ARG...]";
+          program = parameter.isOptional() ? " [" + words + "]" : " " + words;
         } else if (!parameter.isFlag()) {
           form.append(' ').append(parameter.name()).append(parameter.label());
         }

@@ -1,6 +1,5 @@
 package io.binnacle.cli.commandline;
 
-import java.util.function.Predicate;
 import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.command.server.ServerStarter;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -163,7 +163,9 @@ final class CommandParser {
         }
       } else if (parameter.repeatable()) {
         List<String> words = parsed.matchedPositionalValue(position++, List.<String>of());
-        values.put(parameter.name(), String.join(Arguments.WORD_SEPARATOR, words));
+        if (!words.isEmpty()) {
+          values.put(parameter.name(), String.join(Arguments.WORD_SEPARATOR, words));
+        }
       } else {
         values.put(parameter.name(), positionalArgument(parsed, position++));
       }

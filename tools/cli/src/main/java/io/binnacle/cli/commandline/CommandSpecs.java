@@ -58,11 +58,17 @@ final class CommandSpecs {
     }
     int position = spec.positionalParameters().size();
     PositionalParamSpec.Builder argument =
-        PositionalParamSpec.builder().required(true).paramLabel(parameter.name());
+        PositionalParamSpec.builder()
+            .required(!parameter.isOptional())
+            .paramLabel(parameter.name());
     if (parameter.repeatable()) {
       // Flags can follow an earlier argument, so only `--` ends them there.
       spec.parser().stopAtPositional(parameter.takesRemainingWords() && position == 0);
-      argument.index(position + "..*").type(List.class).auxiliaryTypes(String.class).arity("1..*");
+      argument
+          .index(position + "..*")
+          .type(List.class)
+          .auxiliaryTypes(String.class)
+          .arity(parameter.isOptional() ? "0..*" : "1..*");
     } else {
       argument.index(Integer.toString(position)).type(String.class).arity("1");
     }

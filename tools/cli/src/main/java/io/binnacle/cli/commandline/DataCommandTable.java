@@ -18,6 +18,7 @@ import io.binnacle.cli.command.data.RecoverCommand;
 import io.binnacle.cli.command.data.RestoreCommand;
 import io.binnacle.cli.command.data.RevisionBump;
 import io.binnacle.cli.command.data.VerifyCommand;
+import io.binnacle.cli.undelete.UndeleteCommand;
 import io.binnacle.process.logging.ErrorStreamLogging;
 import io.binnacle.settings.Setting;
 import java.util.List;
@@ -54,6 +55,16 @@ final class DataCommandTable {
             .withExample(
                 "Back up only the store, in plain text",
                 "binnacle backup store.backup --include-keys=false"),
+        command(
+                "undelete",
+                "Bring deleted objects back into a running cluster. They keep their UIDs, and return with what was deleted with them. Takes the newest copies from the history or the scheduled backups.",
+                CommandSettings.CLIENT,
+                printingTarget(UndeleteCommand::run),
+                UndeleteCommand.PARAMETERS.toArray(Parameter[]::new))
+            .withExample("Show what would return", "binnacle undelete namespace/shop --dry-run")
+            .withExample(
+                "Take a CRD and its objects from a backup",
+                "binnacle undelete crd/queues.example.com --from night.backup --key-file backup.key"),
         command(
                 "restore",
                 "Restore a backup into an empty data directory.",

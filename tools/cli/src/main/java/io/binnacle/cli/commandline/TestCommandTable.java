@@ -7,6 +7,7 @@ import io.binnacle.cli.command.Parameter;
 import io.binnacle.cli.envtest.assets.EnvtestAssetsCommand;
 import io.binnacle.cli.explore.ExploreCommand;
 import io.binnacle.cli.explore.ExploreOptions;
+import io.binnacle.cli.rehearse.RehearseCommand;
 import io.binnacle.cli.run.RunCommand;
 import io.binnacle.cli.run.RunOptions;
 import io.binnacle.cli.testrun.AnalyzeMode;
@@ -55,6 +56,17 @@ final class TestCommandTable {
             .withExample(
                 "Test the creation and deletion of an object",
                 "binnacle explore --manifests crds --step web.yaml delete:web.yaml -- ./operator"),
+        command(
+                "rehearse",
+                "Report what a command would do to a cluster, by running it on a copy. Exits with 0 if the change is harmless, 1 if it is harmful, and 3 if that is unknown.",
+                new CommandSettings(Set.copyOf(RehearseCommand.SETTINGS)),
+                printingTarget(RehearseCommand::run),
+                RehearseCommand.PARAMETERS.toArray(Parameter[]::new))
+            .withExample(
+                "Rehearse a drain", "binnacle rehearse -- kubectl drain node-1 --ignore-daemonsets")
+            .withExample(
+                "Rehearse an upgrade with a dump",
+                "binnacle rehearse --manifests dump.yaml --kubernetes-version 1.37"),
         command(
                 "with-cluster",
                 "Run a command with KUBECONFIG set to a temporary cluster. The cluster is like that"

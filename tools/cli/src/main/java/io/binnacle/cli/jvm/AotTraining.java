@@ -1,8 +1,8 @@
 package io.binnacle.cli.jvm;
 
-import java.net.ServerSocket;
-import java.net.InetAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 
 /// The kinds of servers for which there is an AOT cache, and how each is trained.
 public enum AotTraining {

@@ -16,7 +16,7 @@ public final class ProcessTree {
 
   private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-  ProcessTree(ProcessHandle root) {
+  public ProcessTree(ProcessHandle root) {
     known.add(root);
   }
 
@@ -52,7 +52,7 @@ public final class ProcessTree {
   }
 
   /// Sends SIGKILL to all processes, and waits until they have ended.
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     List<ProcessHandle> running = refresh();
     running.forEach(ProcessHandle::destroyForcibly);
     awaitExit(running);

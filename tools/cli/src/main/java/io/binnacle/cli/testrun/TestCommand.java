@@ -86,7 +86,7 @@ public final class TestCommand {
 
   /// Returns 128 plus the number of a signal that has arrived since the first run began; empty if
   /// none has.
-  OptionalInt interruptStatus() {
+  public OptionalInt interruptStatus() {
     int signal = stopSignal.get();
     return signal == 0 ? OptionalInt.empty() : OptionalInt.of(SIGNALED + signal);
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HelpTest {
   private static final int SCREEN_LINES = 45;
-  private static final int ROOT_LINES = 55;
+  private static final int ROOT_LINES = 57;
   private static final int SCREEN_COLUMNS = 100;
 
   @TempDir private Path folder;

@@ -1,6 +1,7 @@
 package io.binnacle.cli.command.dashboard;
 
 import io.binnacle.cli.command.TerminalText;
+import io.binnacle.cli.undelete.DeletionHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,13 @@ final class HistoryText {
       Optional<String> subresource,
       Optional<String> description,
       List<Change> changes,
-      long omittedChanges) {}
+      long omittedChanges) {
+    boolean deletes() {
+      return type.equals("deleted")
+          || changes.stream()
+              .anyMatch(change -> change.path().equals("metadata.deletionTimestamp"));
+    }
+  }
 
   record Actor(Optional<String> name, Optional<String> evidence) {}
 
@@ -45,7 +52,8 @@ final class HistoryText {
 
   private HistoryText() {}
 
-  static List<String> lines(History history) {
+  /// @param undelete the last line if the object is deleted
+  static List<String> lines(History history, String undelete) {
     List<Revision> revisions = history.revisions();
     List<String> lines = new ArrayList<>();
     if (revisions.isEmpty() || !revisions.getFirst().type().equals("created")) {
@@ -65,6 +73,17 @@ final class HistoryText {
       if (revision.omittedChanges() > 0) {
         lines.add("  and " + revision.omittedChanges() + " more fields");
       }
+    }
+    if (!revisions.isEmpty() && revisions.getLast().type().equals("deleted")) {
+      lines.add("");
+      if (revisions.stream()
+          .filter(Revision::deletes)
+          .findFirst()
+          .flatMap(Revision::actor)
+          .isEmpty()) {
+        lines.add(DeletionHint.UNKNOWN_USER);
+      }
+      lines.add(undelete);
     }
     return lines.stream().map(TerminalText::escaped).toList();
   }

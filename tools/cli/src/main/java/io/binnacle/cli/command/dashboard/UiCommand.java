@@ -7,10 +7,12 @@ import io.binnacle.cli.command.Arguments;
 import io.binnacle.cli.command.CommandCall;
 import io.binnacle.cli.command.Parameter;
 import io.binnacle.kernel.plugin.ConfigurationException;
+import io.binnacle.process.CommandEnvironment;
 import io.binnacle.process.ExitStatus;
 import io.binnacle.process.LauncherMonitor;
 import io.binnacle.spi.SpiException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.util.concurrent.CountDownLatch;
 
@@ -26,26 +28,40 @@ public final class UiCommand {
   public static int run(CommandCall call) throws SpiException {
     int port = port(call.arguments());
     try (ApiClient client = call.userClient()) {
-      ApiResponse page = client.get(UiProxy.PAGE);
-      if (!page.succeeded()) {
-        throw new ClientException(
-            "cannot open the dashboard of " + client.server() + ": " + page.message());
-      }
-      try (UiProxy proxy = UiProxy.start(client, port, new SecureRandom())) {
-        call.environment().err().println("Serving the dashboard of " + client.server() + ".");
-        call.environment().err().println("Open this URL, which works once. Press Ctrl-C to stop.");
-        call.print(proxy.loginUrl());
-        LauncherMonitor.start();
-        new CountDownLatch(1).await();
-      }
-    } catch (IOException e) {
-      throw new ClientException(
-          "cannot listen on port " + port + ": " + e.getMessage() + "; select another with --port",
-          e);
+      serve(client, port, call.environment(), call.out(), new CountDownLatch(1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return ExitStatus.CLEAN;
+  }
+
+  /// Serves the dashboard of a client's server until a latch opens.
+  ///
+  /// @param urlOutput receives the URL to open
+  public static void serve(
+      ApiClient client,
+      int port,
+      CommandEnvironment environment,
+      PrintStream urlOutput,
+      CountDownLatch stopped)
+      throws SpiException, InterruptedException {
+    ApiResponse page = client.get(UiProxy.PAGE);
+    if (!page.succeeded()) {
+      throw new ClientException(
+          "cannot open the dashboard of " + client.server() + ": " + page.message());
+    }
+    try (UiProxy proxy = UiProxy.start(client, port, new SecureRandom())) {
+      environment.err().println("Serving the dashboard of " + client.server() + ".");
+      environment.err().println("Open this URL, which works once. Press Ctrl-C to stop.");
+      urlOutput.println(proxy.loginUrl());
+      urlOutput.flush();
+      LauncherMonitor.start();
+      stopped.await();
+    } catch (IOException e) {
+      throw new ClientException(
+          "cannot listen on port " + port + ": " + e.getMessage() + "; select another with --port",
+          e);
+    }
   }
 
   private static int port(Arguments arguments) throws ConfigurationException {

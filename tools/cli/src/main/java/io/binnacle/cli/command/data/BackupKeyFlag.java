@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// The flag for the key file of a backup.
 public final class BackupKeyFlag {
-  static final String FLAG = "--key-file";
+  public static final String FLAG = "--key-file";
 
   public static final Parameter PARAMETER =
       Parameter.flag(
@@ -17,7 +17,7 @@ public final class BackupKeyFlag {
 
   private BackupKeyFlag() {}
 
-  static Optional<BackupKey> readKey(Arguments arguments) throws SpiException {
+  public static Optional<BackupKey> readKey(Arguments arguments) throws SpiException {
     if (arguments.get(FLAG).isEmpty()) {
       return Optional.empty();
     }

@@ -1,13 +1,12 @@
 package io.binnacle.cli.command.data;
 
-import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.BackupException;
 import io.binnacle.cluster.backup.BackupFile;
 import io.binnacle.cluster.backup.BackupInput;
+import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.cluster.backup.RecordedSettings;
 import io.binnacle.cluster.backup.RecoveryFiles;
 import io.binnacle.encryption.SecretsKeyFile;
-import io.binnacle.kernel.plugin.ExtensionPoint;
 import io.binnacle.server.encryption.OfflineEncryption;
 import io.binnacle.server.options.ObjectFile;
 import io.binnacle.settings.Configuration;
@@ -145,7 +144,7 @@ final class BackupKeysCheck {
     Optional<Bytes> saved =
         recorded
             .map(found -> found.settings().get(setting.key()))
-            .flatMap(path -> RestoredFiles.contentOf(files.orElseThrow(), setting, path));
+            .flatMap(path -> files.orElseThrow().contentOf(setting.key(), path));
     // The configuration file of this machine must not hide what the backup lacks.
     return specified.isPresent() && (saved.isEmpty() || configuration.isFlag(setting))
         ? Optional.of(Bytes.wrap(ObjectFile.readBytes(specified.get())))
@@ -153,13 +152,10 @@ final class BackupKeysCheck {
   }
 
   private Optional<String> keyProvider() {
-    String prefix = ExtensionPoint.ENCRYPTION.key() + ".";
-    return Stream.concat(
+    return OfflineEncryption.keyProviderAmong(
+        Stream.concat(
             SettingsRecorder.sections(configuration).stream(),
-            recorded.stream().flatMap(found -> found.sections().stream()))
-        .filter(section -> section.startsWith(prefix))
-        .map(section -> section.substring(prefix.length()))
-        .findFirst();
+            recorded.stream().flatMap(found -> found.sections().stream())));
   }
 
   private Optional<Bytes> pkiFile(String name) {

@@ -65,7 +65,7 @@ final class BackupSettingsCheck {
         report("the files of " + setting.flag() + " " + value, configuration.isSet(setting));
       }
       for (String path : SettingsRecorder.paths(setting, value)) {
-        if (RestoredFiles.contentOf(files, setting, path).isEmpty()) {
+        if (files.contentOf(setting.key(), path).isEmpty()) {
           boolean isReplaced = setting.kind() == Setting.Kind.PATH && configuration.isSet(setting);
           String current = isReplaced ? configuration.text(setting) : path;
           report(current + " for " + setting.flag(), new File(current).exists());

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Writes the keys and settings of a backup to a data directory. Never replaces a file, which may
@@ -127,23 +126,9 @@ final class RestoredFiles {
   }
 
   private String restoredPath(Setting<?> setting, String path) {
-    return nameOf(backup, setting, path)
+    return backup
+        .nameOf(setting.key(), path)
         .map(name -> data.toAbsolutePath().resolve(name).toString())
         .orElse(path);
-  }
-
-  /// Returns the content of a file that a setting refers to; empty if it is not in the backup.
-  static Optional<Bytes> contentOf(RecoveryFiles backup, Setting<?> setting, String path) {
-    return nameOf(backup, setting, path).map(backup.files()::get);
-  }
-
-  private static Optional<String> nameOf(RecoveryFiles backup, Setting<?> setting, String path) {
-    String prefix = RecoveryFiles.CONFIGURATION + "/" + setting.key();
-    return backup.settings().stream()
-        .flatMap(recorded -> recorded.files().entrySet().stream())
-        .filter(file -> file.getKey().startsWith(prefix) && file.getValue().equals(path))
-        .map(Map.Entry::getKey)
-        .filter(backup.files()::containsKey)
-        .findFirst();
   }
 }

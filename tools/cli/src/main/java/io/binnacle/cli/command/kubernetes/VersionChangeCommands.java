@@ -206,15 +206,13 @@ public final class VersionChangeCommands {
 
   private static Scan scanObjects(ApiClient client, String target, boolean ignoresObjects)
       throws SpiException {
-    CompatibilityFindings findings = new CompatibilityFindings();
-    Optional<String> position = Optional.of("");
-    while (position.isPresent()) {
-      String query = parameter(VersionChangeHandler.CONTINUE, position.get());
-      ObjectValue json = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
-      CompatibilityFindings.Part part = ApiResponse.bind(json, CompatibilityFindings.Part.class);
-      findings.addAll(part.summary());
-      position = part.next();
-    }
+    CompatibilityFindings findings =
+        CompatibilityFindings.collect(
+            position -> {
+              String query = parameter(VersionChangeHandler.CONTINUE, position);
+              ObjectValue json = objectOf(client.get(PATH + "/objects/" + target + "?" + query));
+              return ApiResponse.bind(json, CompatibilityFindings.Part.class);
+            });
     return new Scan(
         findings.summary(),
         findings.warnings(),

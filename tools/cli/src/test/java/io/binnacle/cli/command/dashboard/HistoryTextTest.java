@@ -15,7 +15,8 @@ class HistoryTextTest {
     return HistoryText.lines(
         Json.readStored(
             JsonReader.readStored(history.getBytes(StandardCharsets.UTF_8)),
-            HistoryText.History.class));
+            HistoryText.History.class),
+        "undelete it");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.cli.ServerHere;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.TestResources;
 import io.binnacle.testing.Tier;
 import java.nio.file.Files;
@@ -110,6 +111,57 @@ class ManifestsTest {
   }
 
   @Test
+  void aCopyIsAsBrokenAsItsSource() throws Exception {
+    String pods = "/api/v1/namespaces/default/pods";
+    try (ServerHere server =
+        start(TestResources.path(ManifestsTest.class, "broken-cluster.yaml"))) {
+      // A stored format: the name is a hash of "default/ReplicaSet/web/".
+      assertThat(
+              get(
+                      server,
+                      "/api/v1/namespaces/kube-system/configmaps/binnacle-failures-da58530a10dcf96c")
+                  .text("data", "web-1"))
+          .contains(
+              """
+              {"binnacle.io/duration.c":"1s","binnacle.io/exit-code.c":"137","binnacle.io/exit-reason.c":"OOMKilled","binnacle.io/ready-delay.c":"never"}\
+              """);
+      server.admin().delete(pods + "/web-1-a?gracePeriodSeconds=0").object();
+      Polling.eventually(
+          () ->
+              get(server, pods + "?labelSelector=app")
+                  .toJson()
+                  .contains("\"reason\":\"OOMKilled\""));
+      String repair =
+          "{\"spec\": {\"template\": {\"spec\": {\"containers\": [{\"name\": \"c\", \"image\": \"web:2\"}]}}}}";
+      String deployment = "/apis/apps/v1/namespaces/default/deployments/web";
+      server.admin().send("PATCH", deployment, MERGE, repair).object();
+      Polling.eventually(
+          () -> get(server, deployment).integer("status", "readyReplicas").isPresent());
+      assertThat(get(server, pods + "/stuck").toJson())
+          .contains("\"message\":\"secret \\\"db\\\" not found\"");
+
+      String claims = "/api/v1/namespaces/default/persistentvolumeclaims";
+      String claim =
+          "{metadata: {name: data}, spec: {storageClassName: gp3, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+      server.admin().send("POST", claims, "application/yaml", claim).object();
+      Polling.eventually(() -> get(server, claims + "/data").hasTextAt("Bound", "status", "phase"));
+      assertThat(get(server, "/api/v1/persistentvolumes").toJson())
+          .contains(
+              "{\"key\":\"topology.kubernetes.io/zone\",\"operator\":\"In\",\"values\":[\"b\"]}");
+
+      assertThat(
+              ServerHere.run(
+                  1,
+                  "kubernetes",
+                  "upgrade",
+                  "1.37",
+                  "--dry-run",
+                  "--data-dir=" + folder.resolve("data")))
+          .contains("n1");
+    }
+  }
+
+  @Test
   void aClusterThatHasDataRejectsADump() throws Exception {
     start(Files.writeString(folder.resolve("app.yaml"), configMap("a", "b"))).close();
 
@@ -131,7 +183,9 @@ class ManifestsTest {
         metadata: {name: %1$s, uid: %1$s, creationTimestamp: "2024-01-01T00:00:00Z"}
         data: {"%2$s": c}
         """;
-    Path file = Files.writeString(folder.resolve("dump.yaml"), exported.formatted("one", "a b"));
+    String invalid = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: m}, data: {a b: c}}";
+    Path file =
+        Files.writeString(folder.resolve("dump.yaml"), exported.formatted("one", "a") + invalid);
     assertThatThrownBy(() -> start(file)).hasMessageContaining("a valid config key");
 
     try (ServerHere server = start(Files.writeString(file, exported.formatted("one", "a")))) {
@@ -239,7 +293,7 @@ class ManifestsTest {
                 + """
                 apiVersion: v1
                 kind: ConfigMap
-                metadata: {name: bad, uid: u1, creationTimestamp: "2024-01-01T00:00:00Z"}
+                metadata: {name: bad}
                 data: {"a b": c}
                 """);
     assertThatThrownBy(() -> start(file))
