@@ -33,7 +33,7 @@ class RehearseIT {
       metadata: {name: policy}
       webhooks:
         - name: policy.example.com
-          clientConfig: {url: "https://127.0.0.1:%d"}
+          clientConfig: {url: "https://127.0.0.1:$PORT"}
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
           sideEffects: None
           admissionReviewVersions: [v1]
@@ -114,7 +114,7 @@ class RehearseIT {
     try (Background server = startShop();
         ServerSocket webhook = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
       awaitShop(server, shell);
-      shell.expect(0, WEBHOOK.formatted(webhook.getLocalPort()) + VIEWER);
+      shell.with("PORT", webhook.getLocalPort()).expect(0, WEBHOOK + VIEWER);
 
       String command =
           """

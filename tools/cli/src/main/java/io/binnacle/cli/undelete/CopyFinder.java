@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Finds the newest copies of the targets, and of what was deleted with them. Confined to one
 /// thread.
@@ -169,8 +170,11 @@ final class CopyFinder {
   }
 
   private void addScheduledBackups() throws SpiException {
-    List<ObjectRef> wanted = new ArrayList<>(histories.keySet());
-    wanted.removeIf(target -> isWhole(histories.get(target)));
+    List<ObjectRef> wanted =
+        histories.entrySet().stream()
+            .filter(each -> !isWhole(each.getValue()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toCollection(ArrayList::new));
     Optional<String> olderThan = Optional.empty();
     while (!wanted.isEmpty()) {
       UndeleteClient.Found backup = client.searchBackup(wanted, olderThan);
