@@ -14,6 +14,7 @@ import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.storage.Member;
 import io.binnacle.spi.storage.Membership;
 import io.binnacle.spi.storage.StorageException;
+import io.binnacle.testing.Polling;
 import io.binnacle.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,6 +158,37 @@ class InterruptedMemberChangeTest {
 
     repeat(() -> membership().members().size() == 4);
     assertReplicatesTo("x");
+  }
+
+  @Test
+  void aBusyLeaderGivesUpOnANewVoterThatHasStopped() throws Exception {
+    begin(1);
+    cluster.join("x", true);
+    ReplicationBarrier barrier = barrierAt(1);
+    Future<?> promotion =
+        threads.submit(
+            () -> {
+              membership().promote("x");
+              return null;
+            });
+    barrier.awaitRejections(20);
+    cluster.stop("x");
+    barrier.lift();
+
+    Polling.eventually(
+        Duration.ofMinutes(2),
+        () -> {
+          repeat(
+              () -> {
+                ClusterTest.put(cluster.member("a"), "/load", "1");
+                return true;
+              });
+          return promotion.isDone();
+        });
+
+    assertThatThrownBy(promotion::get).hasMessageContaining("stopped responding");
+    cluster.join("y", false);
+    assertThat(voters()).containsExactly("a", "y");
   }
 
   @Test

@@ -203,7 +203,14 @@ final class ListedCluster implements AutoCloseable {
             return areReady && servers.stream().allMatch(Server::isReady);
           });
     } catch (AssertionError e) {
-      throw new AssertionError("the servers are not ready:\n" + logs(), e);
+      StringBuilder message = new StringBuilder("the servers are not ready; their last lines:\n");
+      for (Server server : servers) {
+        List<String> lines = server.log().lines().toList();
+        lines
+            .subList(Math.max(0, lines.size() - 12), lines.size())
+            .forEach(line -> message.append(server.name + ": " + line + "\n"));
+      }
+      throw new AssertionError(message + logs(), e);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -212,9 +214,7 @@ public final class RaftReconfiguration {
     for (int attempt = 1; ; attempt++) {
       Throwable failure;
       try {
-        RaftClientReply reply =
-            new StallTimeout(STALL_TIMEOUT, () -> transfers.progressCount(id))
-                .await(request.send());
+        RaftClientReply reply = await(request.send(), id);
         if (reply.isSuccess()) {
           return;
         }
@@ -234,12 +234,7 @@ public final class RaftReconfiguration {
         throw new StorageException(StorageException.Code.NO_LEADER, "leadership was lost");
       }
       if (failure instanceof ReconfigurationTimeoutException) {
-        throw new StorageException(
-            StorageException.Code.TIMEOUT,
-            "the member "
-                + id
-                + " was not added, because it or a learner stopped responding; try again",
-            failure);
+        throw notAdded(id, failure);
       }
       if (!(failure instanceof ReconfigurationInProgressException) || attempt == ATTEMPTS) {
         throw new IOException(
@@ -250,6 +245,36 @@ public final class RaftReconfiguration {
           StorageException.Code.INDETERMINATE,
           "the wait for the change was interrupted");
     }
+  }
+
+  /// Ratis checks its staging timeout only while the leader has nothing else to do, so under load
+  /// it would wait forever for a new member that has stopped.
+  private RaftClientReply await(CompletableFuture<RaftClientReply> reply, String id)
+      throws StorageException, InterruptedException, ExecutionException, TimeoutException {
+    StallTimeout stall = new StallTimeout(STALL_TIMEOUT, () -> transfers.progressCount(id));
+    long limit =
+        RaftServerConfigKeys.stagingTimeout(server.getProperties()).toLong(TimeUnit.SECONDS);
+    while (true) {
+      try {
+        return reply.get(1, TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        if (!status.isConfigured(id) && status.silence(id).toSeconds() > limit) {
+          throw notAdded(id, e);
+        }
+        if (stall.hasExpired()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static StorageException notAdded(String id, Throwable cause) {
+    return new StorageException(
+        StorageException.Code.TIMEOUT,
+        "the member "
+            + id
+            + " was not added, because it or a learner stopped responding; try again",
+        cause);
   }
 
   private static StorageException indeterminate(String message) {
