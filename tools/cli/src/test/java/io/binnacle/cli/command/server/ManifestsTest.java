@@ -114,7 +114,10 @@ class ManifestsTest {
   void aCopyIsAsBrokenAsItsSource() throws Exception {
     String pods = "/api/v1/namespaces/default/pods";
     try (ServerHere server =
-        start(TestResources.path(ManifestsTest.class, "broken-cluster.yaml"))) {
+        start(
+            Files.copy(
+                TestResources.path(ManifestsTest.class, "broken-cluster.yaml"),
+                folder.resolve("dump.yaml")))) {
       // A stored format: the name is a hash of "default/ReplicaSet/web/".
       assertThat(
               get(
