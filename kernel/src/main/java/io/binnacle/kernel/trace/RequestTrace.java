@@ -4,29 +4,32 @@ import io.binnacle.kernel.exchange.Header;
 import io.binnacle.threads.RequestContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The steps of one request, and the time that it spent outside of the server. What handles a
 /// request on its thread reports steps by [#completed], wherever it is. Thread-safe.
 public final class RequestTrace {
   private static final RequestContext.Key<RequestTrace> CURRENT = new RequestContext.Key<>();
 
-  /// A request that updates very many objects does not keep a step for each.
+  /// A request that updates very many objects does not keep a step or a call for each.
   private static final int MAX_STEPS = 100;
 
   private static final int PARTS = Latency.values().length;
 
   private final long started = System.nanoTime();
   private final List<Step> steps = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>();
   private final long[] latencies = new long[PARTS];
 
   /// The sum of all that [#measure] has added.
   private long measured;
 
+  private int callsBegun;
+  private volatile boolean recordsCalls;
   private volatile Optional<TraceContext> context = Optional.empty();
   private volatile Optional<Header> baggage = Optional.empty();
 
@@ -35,6 +38,9 @@ public final class RequestTrace {
   /// @param name what was done, for people
   /// @param end in nanoseconds since the request began
   public record Step(String name, long end) {}
+
+  /// An [OutgoingCall] that has ended. Its times are in nanoseconds since the request began.
+  public record Call(String spanId, String name, long start, long end) {}
 
   /// Handles a request, of which this is the trace.
   public <T> T during(Supplier<T> handling) {
@@ -136,15 +142,32 @@ public final class RequestTrace {
     return context;
   }
 
-  /// Returns the headers by which another server continues the trace of the request that this
-  /// thread handles; none if there is no such request or no trace.
-  public static List<Header> outgoingHeaders() {
-    RequestTrace trace = CURRENT.get();
-    if (trace == null) {
-      return List.of();
+  Optional<Header> baggage() {
+    return baggage;
+  }
+
+  /// Gives each call to another server a span from now on.
+  void recordCalls() {
+    recordsCalls = true;
+  }
+
+  /// Returns the span of another call; empty if it is not recorded. The ids count down from that of
+  /// the request, and those of the steps count up.
+  synchronized Optional<TraceContext> newCall() {
+    if (!recordsCalls || callsBegun == MAX_STEPS) {
+      return Optional.empty();
     }
-    List<Header> span = trace.context.map(TraceContext::headers).orElse(List.of());
-    return Stream.concat(span.stream(), trace.baggage.stream()).toList();
+    TraceContext request = context.orElseThrow();
+    long id = HexFormat.fromHexDigitsToLong(request.span().spanId()) - ++callsBegun;
+    return Optional.of(request.child(HexFormat.of().toHexDigits(id)));
+  }
+
+  synchronized void add(Call call) {
+    calls.add(call);
+  }
+
+  synchronized List<Call> calls() {
+    return List.copyOf(calls);
   }
 
   /// Returns for how long the request waited for webhooks and for its turn.

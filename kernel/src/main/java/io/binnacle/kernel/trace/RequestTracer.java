@@ -56,8 +56,11 @@ public final class RequestTracer {
       return;
     }
     String spanId = newId(SPAN_ID_BYTES);
-    trace.setContext(
-        Optional.of(isTrusted && client.isPresent() ? client.get().child(spanId) : root(spanId)));
+    TraceContext own = isTrusted && client.isPresent() ? client.get().child(spanId) : root(spanId);
+    trace.setContext(Optional.of(own));
+    if (own.span().isSampled()) {
+      trace.recordCalls();
+    }
   }
 
   private TraceContext root(String spanId) {
@@ -95,7 +98,8 @@ public final class RequestTracer {
                 duration,
                 request.attributes(),
                 request.status(),
-                trace.steps()));
+                trace.steps(),
+                trace.calls()));
   }
 
   private String newId(int bytes) {

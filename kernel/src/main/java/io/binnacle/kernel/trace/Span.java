@@ -3,7 +3,7 @@ package io.binnacle.kernel.trace;
 import java.util.List;
 import java.util.Map;
 
-/// A request as OpenTelemetry tells of it. Its steps become spans below it.
+/// A request as OpenTelemetry tells of it. Its steps and calls become spans below it.
 ///
 /// @param parentId the client's span; empty if there is none
 /// @param start in nanoseconds since 1970
@@ -18,4 +18,5 @@ public record Span(
     long duration,
     Map<String, String> attributes,
     int status,
-    List<RequestTrace.Step> steps) {}
+    List<RequestTrace.Step> steps,
+    List<RequestTrace.Call> calls) {}

@@ -9,7 +9,7 @@ import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.request.AggregatedApiFinder;
-import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.kernel.trace.OutgoingCall;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.storage.Deadline;
 import java.net.InetSocketAddress;
@@ -128,9 +128,10 @@ final class AggregationProxy implements AggregatedApiFinder {
             ? Optional.of(Deadline.after(DISCOVERY_TIMEOUT))
             : call.deadline();
     List<Header> added = new ArrayList<>(addedHeaders(call));
-    added.addAll(RequestTrace.outgoingHeaders());
     Response.Proxied response;
-    try {
+    try (OutgoingCall outgoing =
+        new OutgoingCall(() -> "call the APIService " + apiService.name())) {
+      added.addAll(outgoing.headers());
       response = server.forward(request, added, address, deadline);
     } catch (OutboundException e) {
       if (call.deadline().filter(Deadline::passed).isPresent()) {

@@ -18,6 +18,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.metrics.Metrics;
 import io.binnacle.kernel.request.AggregatedApiFinder.AuthorizedCall;
 import io.binnacle.kernel.request.RequestInfo.PathInfo;
+import io.binnacle.kernel.trace.OutgoingCall;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.spi.ObjectReader;
@@ -214,7 +215,8 @@ class AggregationProxyTest {
     assertThat(text(response)).isEqualTo("ok");
     assertThat(server.received)
         .extracting(received -> received.header("traceparent"))
-        .containsExactly(trace.during(RequestTrace::outgoingHeaders).getFirst().value())
+        .containsExactly(
+            trace.during(() -> new OutgoingCall(() -> "").headers()).getFirst().value())
         .doesNotContain(ofClient);
   }
 

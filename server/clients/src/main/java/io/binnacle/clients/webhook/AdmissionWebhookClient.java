@@ -1,7 +1,7 @@
 package io.binnacle.clients.webhook;
 
 import io.binnacle.clients.webhook.WebhookClient.Endpoint;
-import io.binnacle.kernel.trace.RequestTrace;
+import io.binnacle.kernel.trace.OutgoingCall;
 import io.binnacle.spi.storage.Deadline;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Duration;
@@ -25,11 +25,23 @@ public final class AdmissionWebhookClient implements io.binnacle.spi.webhook.Web
     } catch (WebhookException e) {
       throw new CallFailure("could not get REST client: " + e.message(), INTERNAL_ERROR, e);
     }
-    try {
-      return WebhookClient.call(
-          webhook, review, RequestTrace.outgoingHeaders(), Deadline.after(timeout));
+    try (OutgoingCall call = new OutgoingCall(() -> "call the webhook " + address(clientConfig))) {
+      return WebhookClient.call(webhook, review, call.headers(), Deadline.after(timeout));
     } catch (WebhookException e) {
       throw new CallFailure("failed to call webhook: " + e.message(), e.statusCode(), e);
     }
+  }
+
+  private static String address(ObjectValue clientConfig) {
+    ObjectValue service = clientConfig.object("service").orElse(ObjectValue.empty());
+    return clientConfig
+        .text("url")
+        .orElseGet(
+            () ->
+                "%s.%s.svc%s"
+                    .formatted(
+                        service.text("name").orElse(""),
+                        service.text("namespace").orElse(""),
+                        service.text("path").orElse("")));
   }
 }

@@ -24,6 +24,7 @@ record SpanEncoder(String serverId) {
 
   private static final int KIND_INTERNAL = 1;
   private static final int KIND_SERVER = 2;
+  private static final int KIND_CLIENT = 3;
   private static final int STATUS_ERROR = 2;
   private static final int SERVER_ERROR = 500;
 
@@ -32,6 +33,7 @@ record SpanEncoder(String serverId) {
     for (Span span : spans) {
       scopeSpans.put(2, span(span));
       addSteps(span, scopeSpans);
+      span.calls().forEach(call -> scopeSpans.put(2, call(span, call)));
     }
     ProtobufMessage.Builder resource =
         message()
@@ -69,6 +71,14 @@ record SpanEncoder(String serverId) {
               .putFixed64(END_TIME, end));
       start = end;
     }
+  }
+
+  private static ProtobufMessage.Builder call(Span request, RequestTrace.Call call) {
+    return ids(request.traceId(), call.spanId(), request.id())
+        .put(NAME, call.name())
+        .put(KIND, KIND_CLIENT)
+        .putFixed64(START_TIME, request.start() + call.start())
+        .putFixed64(END_TIME, request.start() + call.end());
   }
 
   private static ProtobufMessage.Builder ids(String traceId, String id, String parentId) {

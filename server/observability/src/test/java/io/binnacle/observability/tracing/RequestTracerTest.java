@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.codec.ProtobufMessage;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.kernel.exchange.Header;
 import io.binnacle.kernel.exchange.Headers;
+import io.binnacle.kernel.trace.OutgoingCall;
 import io.binnacle.kernel.trace.RequestTrace;
 import io.binnacle.kernel.trace.RequestTracer;
 import io.binnacle.kernel.trace.Span;
@@ -52,8 +53,15 @@ class RequestTracerTest {
     RequestTracer tracer = new RequestTracer(rate, spans::add, CLOCK, new SplittableRandom(1));
     RequestTrace trace = new RequestTrace();
     tracer.begin(headers(traceparent, "a=b"), trusted, trace);
+    List<Header> passedOn = trace.during(RequestTracerTest::call);
     tracer.report(() -> new RequestTracer.Ended("GET", 200, Map.of()), trace);
-    return trace.during(RequestTrace::outgoingHeaders);
+    return passedOn;
+  }
+
+  private static List<Header> call() {
+    try (OutgoingCall call = new OutgoingCall(() -> "call a webhook")) {
+      return call.headers();
+    }
   }
 
   /// What kube-apiserver 1.36 does with its sampler and public endpoints.
@@ -72,8 +80,13 @@ class RequestTracerTest {
     if (traced) {
       assertThat(spans.getFirst().traceId().equals(TRACE)).isEqualTo(trusted);
       assertThat(spans.getFirst().parentId()).isEqualTo(trusted ? PARENT : "");
+      assertThat(spans.getFirst().calls())
+          .extracting(RequestTrace.Call::name)
+          .containsExactly("call a webhook");
+      String callId = spans.getFirst().calls().getFirst().spanId();
+      assertThat(callId).isNotEqualTo(spans.getFirst().id());
       assertThat(passedOn.getFirst().value())
-          .isEqualTo("00-" + spans.getFirst().traceId() + "-" + spans.getFirst().id() + "-01");
+          .isEqualTo("00-" + spans.getFirst().traceId() + "-" + callId + "-01");
     } else {
       assertThat(passedOn.getFirst().value()).endsWith("-00").doesNotContain(PARENT);
     }
@@ -86,7 +99,7 @@ class RequestTracerTest {
     String member = "b=" + "x".repeat(valueLength);
     RequestTrace trace = new RequestTrace();
     RequestTracer.off().begin(new Headers(Map.of("baggage", List.of("a=1", member))), false, trace);
-    assertThat(trace.during(RequestTrace::outgoingHeaders))
+    assertThat(trace.during(RequestTracerTest::call))
         .isEqualTo(isPassedOn ? List.of(new Header("baggage", "a=1," + member)) : List.of());
   }
 
@@ -96,10 +109,10 @@ class RequestTracerTest {
     String traceparent = "00-" + TRACE + "-" + PARENT + "-01";
     RequestTrace trace = new RequestTrace();
     RequestTracer.off().begin(headers(traceparent, "a".repeat(stateLength)), false, trace);
-    assertThat(trace.during(RequestTrace::outgoingHeaders))
+    assertThat(trace.during(RequestTracerTest::call))
         .startsWith(new Header("traceparent", traceparent))
         .hasSize(hasState ? 2 : 1);
-    assertThat(RequestTrace.outgoingHeaders()).isEmpty();
+    assertThat(call()).isEmpty();
   }
 
   @ParameterizedTest
@@ -173,13 +186,13 @@ class RequestTracerTest {
       trace.during(
           () -> {
             RequestTrace.completed("commit to the store");
-            return "";
+            return call();
           });
       tracer.report(() -> new RequestTracer.Ended("POST", 500, Map.of("audit-id", "a")), trace);
       if (stopsAtOnce) {
         sender.interrupt();
       }
-      assertSpanWithItsStep(ProtobufMessage.read(received.get(30, TimeUnit.SECONDS)));
+      assertSpanWithItsChildren(ProtobufMessage.read(received.get(30, TimeUnit.SECONDS)));
     } finally {
       sender.interrupt();
       sender.join();
@@ -187,7 +200,7 @@ class RequestTracerTest {
     }
   }
 
-  private static void assertSpanWithItsStep(ProtobufMessage request) throws Exception {
+  private static void assertSpanWithItsChildren(ProtobufMessage request) throws Exception {
     ProtobufMessage resourceSpans = field(request, 1, 0);
     assertThat(resourceSpans.text(1)).contains("service.instance.id", "server-1");
     ProtobufMessage span = field(field(resourceSpans, 2, 0), 2, 0);
@@ -201,6 +214,11 @@ class RequestTracerTest {
     ProtobufMessage step = field(field(resourceSpans, 2, 0), 2, 1);
     assertThat(step.text(5)).isEqualTo("commit to the store");
     assertThat(step.bytes(4)).isEqualTo(span.bytes(2));
+
+    ProtobufMessage call = field(field(resourceSpans, 2, 0), 2, 2);
+    assertThat(call.text(5)).isEqualTo("call a webhook");
+    assertThat(call.bytes(4)).isEqualTo(span.bytes(2));
+    assertThat(call.number(6)).as("the kind CLIENT").isEqualTo(3);
   }
 
   private static ProtobufMessage field(ProtobufMessage message, int id, int index)
