@@ -27,12 +27,12 @@ jobs:
         "planted-bugs", "published-crds", "rehearse", "soak", "upstream-components", "validate-charts", "validation"]
 
   weekly-latest:
-    name: Weekly, Kubernetes 1.37
+    name: Weekly, Kubernetes 1.38
     if: github.event.schedule == '17 2 * * 0'
     uses: ./.github/workflows/suites.yml
     with:
       suites: '["api-differential", "controller-runtime", "differential", "integration", "kubectl-cmd"]'
-      kubernetes: '1.37'
+      kubernetes: '1.38'
 
   weekly-older:
     name: Weekly, Kubernetes ${{ matrix.kubernetes }}
@@ -40,7 +40,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kubernetes: ['1.34', '1.35']
+        kubernetes: ['1.34', '1.35', '1.36']
     uses: ./.github/workflows/suites.yml
     with:
       suites: '["api-differential"]'

@@ -28,7 +28,7 @@ func (s *sources) enumValues(name typeName) []string {
 		return nil
 	}
 	declared := s.find(name)
-	if !slices.Contains(strings.Fields(declared.doc.Text()), "+enum") {
+	if words := strings.Fields(declared.doc.Text()); !slices.Contains(words, "+enum") && !slices.Contains(words, "+k8s:enum") {
 		return nil
 	}
 	var values []string

@@ -74,7 +74,11 @@ func (t *internalTable) jsonName(owner typeName, goName string) string {
 	_, versions := packagesOf(path.Base(owner.pkg))
 	for _, version := range []string{"v1", "v1beta1", "v1alpha1"} {
 		t.sources.parsePackage(versions + "/" + version)
-		served, exists := t.sources.types[typeName{versions + "/" + version, owner.name}].definition.(*ast.StructType)
+		declared := t.sources.types[typeName{versions + "/" + version, owner.name}]
+		if declared.isAlias {
+			declared = t.sources.find(declared.typeName)
+		}
+		served, exists := declared.definition.(*ast.StructType)
 		if !exists {
 			continue
 		}
@@ -107,7 +111,7 @@ func (t *internalTable) typeOf(declared declaration, expression ast.Expr) string
 	}
 	name := declared.resolve(expression)
 	// The types of meta have JSON tags, so they are printed as clients send them.
-	if letter := basicTypes[name.name] + specialTypes[name]; letter != "" || name.name == "byte" || name.pkg == meta {
+	if letter := basicTypes[name.name] + specialTypes[name.published()]; letter != "" || name.name == "byte" || name.pkg == meta {
 		return cmp.Or(zeroValues[letter], "raw")
 	}
 	named := t.sources.find(name)

@@ -31,7 +31,7 @@ var watchedCode = []struct {
 }
 
 var (
-	irrelevantFile = regexp.MustCompile(`_test\.go$|\.pb\.go$|deepcopy|conversion\.go$|/(testing|fuzzer|metrics)/|/v\d+alpha\d+/`)
+	irrelevantFile = regexp.MustCompile(`_test\.go$|\.pb\.go$|deepcopy|conversion\.go$|/(\w*testing|testutil|fuzzer|metrics)/|/v\d+alpha\d+/`)
 	identifier     = regexp.MustCompile(`\w+`)
 	alphaAPI       = regexp.MustCompile(`^\S*v\d+alpha`)
 )
@@ -52,10 +52,6 @@ func printReport(before, after *release) {
 	r.conformance()
 	for _, area := range watchedCode {
 		r.code(area.topic, area.directories)
-	}
-	fmt.Println("\nA directory starts with the name of its module. To read the changes, run for example:")
-	for _, directory := range []string{"k8s.io/kubernetes/pkg/apis", "k8s.io/apiserver/pkg/cel"} {
-		fmt.Println("  diff -ru", before.path(directory), after.path(directory))
 	}
 	fmt.Printf("\nNot handled: %d\n", r.unhandled)
 }
@@ -175,15 +171,17 @@ func conformanceSpecs(r *release) map[string]bool {
 
 // code lists the directories whose Go code differs, with the number of lines that only one release has.
 func (r *report) code(topic string, directories []string) {
-	fmt.Printf("\n%s: changed lines\n", topic)
-	changed := map[string]int{}
+	before, after := map[string]string{}, map[string]string{}
 	for _, directory := range directories {
-		before, after := goFiles(r.before, directory), goFiles(r.after, directory)
-		for _, file := range append(onlyIn(before, after), slices.Collect(maps.Keys(after))...) {
-			old, current := codeLines(before[file]), codeLines(after[file])
-			if count := len(onlyIn(old, current)) + len(onlyIn(current, old)); count > 0 {
-				changed[filepath.Dir(file)] += count
-			}
+		maps.Copy(before, goFiles(r.before, directory))
+		maps.Copy(after, goFiles(r.after, directory))
+	}
+	fmt.Printf("\n%s: changed lines in %s\n", topic, writeDiff(topic, before, after))
+	changed := map[string]int{}
+	for _, file := range append(onlyIn(before, after), slices.Collect(maps.Keys(after))...) {
+		old, current := codeLines(before[file]), codeLines(after[file])
+		if count := len(onlyIn(old, current)) + len(onlyIn(current, old)); count > 0 {
+			changed[filepath.Dir(file)] += count
 		}
 	}
 	for _, directory := range slices.Sorted(maps.Keys(changed)) {

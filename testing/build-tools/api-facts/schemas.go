@@ -65,7 +65,7 @@ func schemaTables(r *release) (structs, enums blocks) {
 
 // add adds a struct and all structs that its fields refer to.
 func (t *table) add(name typeName) {
-	if _, isAdded := t.structs[name.String()]; isAdded || specialTypes[name] != "" {
+	if _, isAdded := t.structs[name.String()]; isAdded || specialTypes[name.published()] != "" {
 		return
 	}
 	// A struct can contain itself.
@@ -196,7 +196,7 @@ func (t *table) typeOf(declared declaration, expression ast.Expr) string {
 		return "[]" + t.typeOf(declared, e.Elt)
 	}
 	name := declared.resolve(expression)
-	if letter := basicTypes[name.name] + specialTypes[name]; letter != "" {
+	if letter := basicTypes[name.name] + specialTypes[name.published()]; letter != "" {
 		return letter
 	}
 	named := t.sources.find(name)

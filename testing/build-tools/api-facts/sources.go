@@ -21,8 +21,13 @@ func parseTypeName(text string) typeName {
 	return typeName{"k8s.io/" + path.Join(parts[:last]...), parts[last]}
 }
 
+// published returns the name that OpenAPI has kept for a type that has moved to another module.
+func (t typeName) published() typeName {
+	return typeName{strings.Replace(t.pkg, "/apiextensions-api/", "/apiextensions-apiserver/", 1), t.name}
+}
+
 func (t typeName) String() string {
-	return "io.k8s." + strings.ReplaceAll(strings.TrimPrefix(t.pkg, "k8s.io/"), "/", ".") + "." + t.name
+	return "io.k8s." + strings.ReplaceAll(strings.TrimPrefix(t.published().pkg, "k8s.io/"), "/", ".") + "." + t.name
 }
 
 // declaration is a type with the imports of its file, by their local names.

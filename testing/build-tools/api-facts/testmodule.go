@@ -48,6 +48,7 @@ func writeTestModule(r *release) {
 	for _, program := range []string{"controlplane", "e2e", "kubectl"} {
 		copyProgram(testPrograms+program, filepath.Join(directory, program))
 	}
+	omitRemovedPrograms(r, filepath.Join(directory, "controlplane", "programs.go"))
 	// Kubernetes requires its staging modules as v0.0.0, and replaces them with its own directories.
 	upstream := readFile(r.path("k8s.io/kubernetes/go.mod"))
 	module := "module compatibility/kubernetes\n\n" + regexp.MustCompile(`(?m)^go .*\n`).FindString(upstream) +
@@ -80,4 +81,15 @@ func copyProgram(from, to string) {
 			}
 		}
 	}
+}
+
+// omitRemovedPrograms deletes the imports of programs that a release lacks, such as kubemark.
+func omitRemovedPrograms(r *release, file string) {
+	program := regexp.MustCompile(`(?m)^\t_ "(k8s\.io/kubernetes/\S+)"\n`)
+	writeFile(file, program.ReplaceAllStringFunc(readFile(file), func(line string) string {
+		if _, err := os.Stat(r.path(program.FindStringSubmatch(line)[1])); err != nil {
+			return ""
+		}
+		return line
+	}))
 }

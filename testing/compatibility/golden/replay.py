@@ -19,6 +19,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "recording"))
 from apiclient import Connection, Json, JsonObject, Response, at
 
 COMPARED_FIELDS = ("status", "answer", "warning", "contentType")
+SETUP_KEYS = {"gitTreeState", "serverAddress", "targetPort", "userInfo"}
+SCHEME_NAME = re.compile(r"pkg/runtime/scheme\.go:\d+")
 DIFFERENCES_SHOWN = 4
 MAX_TEXT_LENGTH = 2000
 
@@ -250,11 +252,45 @@ def cases_of_version(file: Path, version: str) -> list[JsonObject]:
     return list({case["name"]: case for case in cases}.values())
 
 
-def record(server: Connection, file: Path, only_changed: bool, comparison: Comparison) -> None:
+def record(server: Connection, file: Path) -> None:
     for case in read_cases(file):
-        recorded = run_case(server, case)
-        if not only_changed or comparison.differences(case, recorded):
-            print(json.dumps(recorded, separators=(",", ":")), flush=True)
+        print(as_line(run_case(server, case)), end="", flush=True)
+
+
+def as_line(case: JsonObject) -> str:
+    return json.dumps(case, separators=(",", ":")) + "\n"
+
+
+def with_setup_of(original: object, recorded: object) -> object:
+    """Returns a response with the original's values wherever they depend on how the server was built or started."""
+    match original, recorded:
+        case dict(), dict():
+            return {
+                key: original[key] if key in SETUP_KEYS and key in original else with_setup_of(original.get(key), value)
+                for key, value in recorded.items()
+            }
+        case list(), list() if len(original) == len(recorded):
+            return list(map(with_setup_of, original, recorded, strict=True))
+        case str(), str() if scheme := SCHEME_NAME.search(original):
+            return SCHEME_NAME.sub(scheme[0], recorded)
+        case _:
+            return recorded
+
+
+def record_version(server: Connection, files: list[Path], version: str, comparison: Comparison) -> None:
+    """Writes the cases whose responses differ to the version's directory."""
+    # Discovery is first, because it lists objects of kinds that the other cases create.
+    for file in sorted(files, key=lambda each: each.stem != "discovery"):
+        lines = []
+        for case in read_cases(file):
+            recorded = json.loads(json.dumps(with_setup_of(case, run_case(server, case))))
+            if comparison.differences(case, recorded):
+                lines.append(as_line(recorded))
+        target = file.parent / version / file.name
+        target.parent.mkdir(exist_ok=True)
+        target.unlink(missing_ok=True)
+        if lines:
+            target.write_text("".join(lines), encoding="utf-8")
 
 
 def replay(
@@ -285,7 +321,7 @@ def main() -> int:
     parser.add_argument("--ignore", default="", metavar="KEY,...", help="do not compare these keys, at any depth")
     parser.add_argument("--verbose", action="store_true", help="print every difference of a failing case")
     parser.add_argument("--record", type=Path, metavar="FILE", help="print FILE's cases with this server's responses")
-    parser.add_argument("--changed", action="store_true", help="with --record, omit the unchanged cases")
+    parser.add_argument("--record-version", metavar="VERSION", help="write the differing cases to this directory")
     parser.add_argument("--kubernetes", default="", metavar="VERSION", help="expect the responses of this version")
     parser.add_argument("files", nargs="*", type=Path, help="case files (default: all in this script's directory)")
     options = parser.parse_args()
@@ -293,9 +329,12 @@ def main() -> int:
     server = Connection(options.kubeconfig)
     comparison = Comparison(set(options.ignore.split(",")) - {""})
     if options.record:
-        record(server, options.record, options.changed, comparison)
+        record(server, options.record)
         return 0
     files = options.files or sorted(Path(__file__).resolve().parent.glob("*.jsonl"))
+    if options.record_version:
+        record_version(server, files, options.record_version, comparison)
+        return 0
     cases = {file: cases_of_version(file, options.kubernetes) for file in files}
     return 0 if replay(server, cases, options.only, comparison, options.verbose) else 1
 

@@ -65,7 +65,12 @@ record Struct(String name, List<String> facts, List<Field> fields) {
     int known = fields.stream().map(Field::name).toList().indexOf(field.name());
     if (known < 0) {
       fields.add(field);
-    } else if (field.lastVersion() >= fields.get(known).lastVersion()) {
+      return;
+    }
+    Field other = fields.get(known);
+    // Plugins are compiled against the first type, so it stays if Kubernetes renames a struct.
+    boolean isNewer = field.lastVersion() >= other.lastVersion();
+    if (isNewer == field.type().equals(other.type())) {
       fields.set(known, field);
     }
   }

@@ -32,6 +32,8 @@ const (
 )
 
 func main() {
+	// The server derives the name of its own field manager from this.
+	os.Args[0] = "kube-apiserver"
 	if err := run(os.Args[1:]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -108,6 +110,7 @@ func startServer(folder, etcd string) (string, error) {
 		"--cert-dir="+filepath.Join(folder, "certificates"),
 		"--token-auth-file="+tokens,
 		"--disable-admission-plugins=ServiceAccount",
+		"--allow-privileged",
 		"--service-cluster-ip-range=10.96.0.0/16",
 		"--service-account-issuer=https://127.0.0.1",
 		"--service-account-key-file="+key,

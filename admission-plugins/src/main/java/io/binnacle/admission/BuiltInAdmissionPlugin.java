@@ -75,7 +75,11 @@ public final class BuiltInAdmissionPlugin implements Plugin {
         reading("namespace-lifecycle", 100, NamespaceLifecycle::new),
         reading("namespace-exists", 150, NamespaceExists::new),
         of("limit-pod-hard-anti-affinity-topology", 160, _ -> new HardAntiAffinityTopology()),
-        reading("limit-ranger", 200, LimitRanger::new),
+        of(
+            "limit-ranger",
+            200,
+            context ->
+                new LimitRanger(new TypedReader(context.objects()), context.kubernetesFeatures())),
         of("service-account", 300, ServiceAccountAdmission::of),
         of(
             "node-restriction",
@@ -128,7 +132,12 @@ public final class BuiltInAdmissionPlugin implements Plugin {
             1_300,
             context -> new OwnerReferencePermissions(context.authorizer())),
         reading("persistent-volume-claim-resize", 1_400, PersistentVolumeClaimResize::new),
-        reading("runtime-class", 1_500, RuntimeClassAdmission::new),
+        of(
+            "runtime-class",
+            1_500,
+            context ->
+                new RuntimeClassAdmission(
+                    new TypedReader(context.objects()), context.kubernetesFeatures())),
         of("certificate-approval", 1_600, CertificateApproval::of),
         of("certificate-signing", 1_700, CertificateSigning::of),
         of("cluster-trust-bundle-attest", 1_800, ClusterTrustBundleAttest::of),

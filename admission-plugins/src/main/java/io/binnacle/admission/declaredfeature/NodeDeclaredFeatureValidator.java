@@ -4,6 +4,7 @@ import static io.binnacle.admission.AdmissionRequests.object;
 import static io.binnacle.admission.AdmissionRequests.oldObject;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
@@ -11,14 +12,17 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.Quantity;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Container;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodSpec;
 import io.binnacle.views.core.v1.ResourceRequirements;
+import io.binnacle.views.core.v1.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The admission plugin NodeDeclaredFeatureValidator: a pod on a node is changed only in ways that
@@ -28,6 +32,8 @@ import java.util.Optional;
 public final class NodeDeclaredFeatureValidator implements ValidatingAdmission {
   private static final String POD_LEVEL = "InPlacePodLevelResourcesVerticalScaling";
   private static final String INIT_CONTAINERS = "InPlacePodVerticalScalingInitContainers";
+
+  private static final String MEMORY_VOLUMES = "InPlacePodVerticalScalingMemoryBackedVolumes";
 
   private final TypedReader objects;
 
@@ -87,7 +93,21 @@ public final class NodeDeclaredFeatureValidator implements ValidatingAdmission {
         break;
       }
     }
+    Map<String, Volume> volumes = HashTables.firstBy(old.volumes(), Volume::name);
+    if (spec.volumes().stream()
+        .anyMatch(volume -> isResized(volumes.getOrDefault(volume.name(), volume), volume))) {
+      features.add(MEMORY_VOLUMES);
+    }
     return features;
+  }
+
+  private static boolean isResized(Volume before, Volume after) {
+    return after.emptyDir().medium().equals("Memory")
+        && !before
+            .emptyDir()
+            .sizeLimit()
+            .map(Quantity::canonical)
+            .equals(after.emptyDir().sizeLimit().map(Quantity::canonical));
   }
 
   private static boolean areEqual(ResourceRequirements before, ResourceRequirements after) {

@@ -4,6 +4,7 @@ import static io.binnacle.admission.AdmissionRequests.changedIfDifferent;
 import static io.binnacle.admission.AdmissionRequests.object;
 
 import io.binnacle.admission.AdmissionErrors;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.kinds.pod.Toleration;
 import io.binnacle.spi.SpiException;
@@ -14,6 +15,7 @@ import io.binnacle.spi.admission.Operation;
 import io.binnacle.spi.admission.ValidatingAdmission;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.TypedReader;
 import io.binnacle.views.core.v1.Pod;
 import io.binnacle.views.core.v1.PodSpec;
@@ -32,8 +34,10 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
       "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
   private final TypedReader objects;
+  private final KubernetesFeatures features;
 
-  public RuntimeClassAdmission(TypedReader objects) {
+  public RuntimeClassAdmission(TypedReader objects, KubernetesFeatures features) {
+    this.features = features;
     this.objects = objects;
   }
 
@@ -48,7 +52,7 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
   public Mutation mutate(AdmissionRequest request) throws SpiException {
     Pod pod = object(request, Pod.TYPE);
     PodSpec spec = pod.spec();
-    Optional<String> name = spec.runtimeClassName();
+    Optional<String> name = spec.runtimeClassName().filter(text -> counts(text.isEmpty()));
     if (name.isEmpty()) {
       return new Mutation.Unchanged();
     }
@@ -57,7 +61,7 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
       return AdmissionErrors.denyMutation(request, notFound(name.get()));
     }
     Overhead overhead = found.get().overhead();
-    if (overhead.isPresent()) {
+    if (isSet(overhead)) {
       if (!spec.overhead().isEmpty() && !hasOverhead(spec, overhead)) {
         return AdmissionErrors.denyMutation(request, MISMATCH);
       }
@@ -91,20 +95,20 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
   @Override
   public Verdict validate(AdmissionRequest request) throws SpiException {
     PodSpec spec = object(request, Pod.TYPE).spec();
-    Optional<String> name = spec.runtimeClassName();
+    Optional<String> name = spec.runtimeClassName().filter(text -> counts(text.isEmpty()));
     if (name.isPresent()) {
       Optional<RuntimeClass> found = objects.get(RuntimeClass.TYPE, "", name.get());
       if (found.isEmpty()) {
         return AdmissionErrors.deny(request, notFound(name.get()));
       }
-      if (found.get().overhead().isPresent()) {
+      if (isSet(found.get().overhead())) {
         return hasOverhead(spec, found.get().overhead())
             ? Verdict.allowed()
             : AdmissionErrors.deny(request, MISMATCH);
       }
     }
     // Unlike the view's empty map, `overhead: {}` counts as set.
-    return spec.json().object("overhead").isEmpty()
+    return spec.json().object("overhead").filter(amounts -> counts(amounts.isEmpty())).isEmpty()
         ? Verdict.allowed()
         : AdmissionErrors.deny(
             request,
@@ -113,6 +117,15 @@ public final class RuntimeClassAdmission implements MutatingAdmission, Validatin
 
   private static String notFound(String name) {
     return "pod rejected: RuntimeClass \"" + name + "\" not found";
+  }
+
+  private boolean isSet(Overhead overhead) {
+    return overhead.isPresent() && counts(overhead.podFixed().isEmpty());
+  }
+
+  /// Whether a field that is present counts as set.
+  private boolean counts(boolean isEmpty) {
+    return !isEmpty || !VersionChange.EMPTY_OVERHEAD_IS_ABSENT.isIn(features);
   }
 
   private static boolean hasOverhead(PodSpec spec, Overhead overhead) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeObjects;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Mutation;
@@ -24,7 +25,8 @@ class LimitRangerTest {
   private static final GroupVersionResource RANGES = GroupVersionResource.core("limitranges");
 
   private final FakeObjects objects = new FakeObjects();
-  private final LimitRanger plugin = new LimitRanger(new TypedReader(objects));
+  private final LimitRanger plugin =
+      new LimitRanger(new TypedReader(objects), KubernetesRelease.DEFAULT.defaults());
 
   private void range(String name, String limits) {
     objects.put(
@@ -238,5 +240,23 @@ class LimitRangerTest {
         Notation.object("{metadata: {name: x, namespace: ns, deletionTimestamp: now}}");
 
     assertThat(plugin.validate(Requests.update(CLAIMS, claim, old))).isEqualTo(Verdict.allowed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, 2, false", "1.38, 2, true", "1.38, 3, false"})
+  void aResizeMayKeepAnAmountThatIsOutOfRange(String version, int cpu, boolean isAllowed)
+      throws SpiException {
+    range("r", "{type: Container, max: {cpu: '1', memory: 9Gi}}, {type: Pod, max: {cpu: '1'}}");
+    String spec = "{containers: [{name: a, resources: {limits: {cpu: '%d', memory: %dGi}}}]}";
+    AdmissionRequest resize =
+        Requests.at(
+            "resize",
+            Requests.update(PODS, object(spec.formatted(cpu, 2)), object(spec.formatted(2, 1))));
+
+    Verdict verdict =
+        new LimitRanger(new TypedReader(objects), KubernetesRelease.of(version).defaults())
+            .validate(resize);
+
+    assertThat(verdict instanceof Verdict.Allowed).isEqualTo(isAllowed);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.admission.FakeObjects;
 import io.binnacle.admission.Notation;
 import io.binnacle.admission.Requests;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
 import io.binnacle.spi.admission.Mutation;
@@ -32,7 +33,8 @@ class RuntimeClassAdmissionTest {
                       CLASSES,
                       "{metadata: {name: placed}, scheduling: {nodeSelector: {disk: fast, zone: a},"
                           + " tolerations: [{key: k, operator: Exists}]}}")
-                  .put(CLASSES, "{metadata: {name: plain}}")));
+                  .put(CLASSES, "{metadata: {name: plain}}")),
+          KubernetesRelease.DEFAULT.defaults());
 
   private static AdmissionRequest pod(String spec) {
     return Requests.create(

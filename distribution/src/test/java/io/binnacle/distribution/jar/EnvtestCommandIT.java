@@ -210,14 +210,14 @@ class EnvtestCommandIT {
 
   @Test
   void theCommandGetsTheVersionOfGoMod() throws Exception {
-    Files.writeString(directory.resolve("go.mod"), "require k8s.io/api v0.37.0");
+    Files.writeString(directory.resolve("go.mod"), "require k8s.io/api v0.38.0");
     ProcessBuilder builder =
         envtest(directory, "sh", "-c", "cd /; \"$KUBEBUILDER_ASSETS/kube-apiserver\" --version");
     builder.command().add(builder.command().indexOf("--"), "--kubernetes-version=go.mod");
     Program program = start(builder.directory(directory.toFile()), "");
 
     assertThat(exitStatus(program.process())).isZero();
-    assertThat(program.out()).content().startsWith("Kubernetes v1.37.");
+    assertThat(program.out()).content().startsWith("Kubernetes v1.38.");
   }
 
   @Test
@@ -229,7 +229,7 @@ class EnvtestCommandIT {
         "$KUBEBUILDER_ASSETS/kube-apiserver" --no-such-flag 2>/dev/null
         case $BINNACLE_KUBERNETES_VERSION in 1.34) exit 3 ;; 1.35) exit 4 ;; esac
         """;
-    ProcessBuilder builder = matrix("1.37,1.34,1.35,latest", script);
+    ProcessBuilder builder = matrix("1.38,1.34,1.35,latest", script);
     builder.environment().put("GODEBUG", "own=1");
 
     Program program = start(builder, "");
@@ -239,7 +239,7 @@ class EnvtestCommandIT {
     assertThat(lines)
         .filteredOn(line -> line.startsWith("Kubernetes"))
         .map(line -> line.substring(0, 16))
-        .containsExactly("Kubernetes v1.37", "Kubernetes v1.34", "Kubernetes v1.35");
+        .containsExactly("Kubernetes v1.38", "Kubernetes v1.34", "Kubernetes v1.35");
     assertThat(lines)
         .filteredOn(line -> line.startsWith("own=1,"))
         .hasSize(3)
@@ -250,7 +250,7 @@ class EnvtestCommandIT {
     assertThat(program.err())
         .content()
         .containsPattern(
-            "1.37 +passed +\\S+s\n1.34 +failed \\(exit code 3\\) .*\n1.35 +failed \\(exit code 4");
+            "1.38 +passed +\\S+s\n1.34 +failed \\(exit code 3\\) .*\n1.35 +failed \\(exit code 4");
   }
 
   @Test

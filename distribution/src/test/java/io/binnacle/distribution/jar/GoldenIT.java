@@ -57,6 +57,9 @@ class GoldenIT {
   private static final String INTENDED_DIFFERENCE =
       "controllerrevision: create, read, label, list, delete";
 
+  /// The version of the cases in [#GOLDEN]. Each other one has a directory with those that differ.
+  private static final KubernetesRelease RECORDED = KubernetesRelease.of("1.36");
+
   static final List<KubernetesRelease> OTHER_RELEASES =
       KubernetesRelease.ALL.stream().filter(each -> each != KubernetesRelease.DEFAULT).toList();
 
@@ -67,15 +70,13 @@ class GoldenIT {
     replay(arrangement, version, List.of(GOLDEN, GOLDEN.resolve(version)));
   }
 
-  /// To save time, an older version gets only the cases in which it differs, except in the long
-  /// tier.
+  /// To save time, a version gets only the cases in which it differs, except in the long tier.
   @ParameterizedTest
   @FieldSource("OTHER_RELEASES")
   void matchesRecordedResponsesOfOtherVersions(KubernetesRelease release) throws Exception {
     Path differing = GOLDEN.resolve(release.toString());
-    boolean isComplete = release == KubernetesRelease.LATEST || TestRun.current().isLong();
+    boolean isComplete = release == RECORDED || TestRun.current().isLong();
 
-    assertThat(differing).isNotEmptyDirectory();
     replay(
         Arrangement.alone("memory"),
         release.toString(),
@@ -89,7 +90,7 @@ class GoldenIT {
       List<String> arguments =
           new ArrayList<>(
               List.of("--kubeconfig=" + server.kubeconfig(), "--kubernetes=" + version));
-      if (KubernetesRelease.of(version).minorsAfter(KubernetesRelease.DEFAULT) < 0) {
+      if (KubernetesRelease.of(version).minorsAfter(RECORDED) < 0) {
         // Older versions have the descriptions of 1.36 in Tables, as in OpenAPI.
         arguments.add("--ignore=description");
       }

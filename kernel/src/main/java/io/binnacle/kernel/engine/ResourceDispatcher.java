@@ -11,6 +11,7 @@ import io.binnacle.kernel.catalog.LiveCatalog;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.exchange.Response;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.OperationDispatcher;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds the operation for a request, as go-restful's routes do upstream: 404 for unknown paths,
 /// 405 for unsupported methods. Custom resources have no such routes upstream, and other errors.
@@ -39,6 +41,7 @@ final class ResourceDispatcher implements OperationDispatcher {
   /// The time that kube-apiserver allows for a write of one object, including all its webhooks.
   private static final Duration LONGEST_WRITE = Duration.ofSeconds(34);
 
+  private final Set<EngineOption> engineOptions;
   private final LiveCatalog catalog;
   private final Map<Verb, Operation> verbs;
   private final Map<GroupVersionResource, ResourceHandlers> handlers;
@@ -46,9 +49,11 @@ final class ResourceDispatcher implements OperationDispatcher {
   /// @param verbs the operation for each verb of stored resources
   /// @param handlers the handlers of the resources that need more than the generic ones
   ResourceDispatcher(
+      Set<EngineOption> engineOptions,
       LiveCatalog catalog,
       Map<Verb, Operation> verbs,
       Map<GroupVersionResource, ResourceHandlers> handlers) {
+    this.engineOptions = engineOptions;
     this.catalog = catalog;
     this.verbs = HashTables.copyOf(verbs);
     this.handlers = HashTables.copyOf(handlers);
@@ -73,13 +78,13 @@ final class ResourceDispatcher implements OperationDispatcher {
     Optional<ServedResource> found = served.findServed(address);
     if (found.isEmpty()) {
       if (!served.isBuiltIn(address.group())) {
-        return Response.pageNotFound();
+        return pageNotFound();
       }
       throw ApiErrors.resourceNotServed();
     }
     ServedResource resource = found.get();
     if (isCustom(resource) && !fitsScope(request, resource.definition())) {
-      return Response.pageNotFound();
+      return pageNotFound();
     }
     ObjectKey key = key(request, resource.definition());
     checkName(key.name());
@@ -92,7 +97,7 @@ final class ResourceDispatcher implements OperationDispatcher {
       if (e.status().code() == 404
           && isCustom(resource)
           && catalog.get().findServed(address).isEmpty()) {
-        return Response.pageNotFound();
+        return pageNotFound();
       }
       throw e;
     }
@@ -256,5 +261,12 @@ final class ResourceDispatcher implements OperationDispatcher {
       throw ApiErrors.badRequest(
           "Name parameter invalid: " + FieldError.quote(name) + ": " + String.join(";", errors));
     }
+  }
+
+  private Response pageNotFound() {
+    if (engineOptions.contains(EngineOption.REPORTS_UNKNOWN_PATHS_AS_STATUS)) {
+      throw ApiErrors.pageNotFound();
+    }
+    return Response.pageNotFound();
   }
 }

@@ -83,11 +83,11 @@ public record ResourceEngine(
     ObjectDeleter deleter = new ObjectDeleter(store, steps);
     KubernetesVersion version = catalog.get().features().version();
     WatchOperation watch =
-        new WatchOperation(version, store, new WatchEncoding(tables, protobuf), random);
+        new WatchOperation(options, version, store, new WatchEncoding(tables, protobuf), random);
     ListOperation list = new ListOperation(version, store, watch, lists, options);
 
     Map<Verb, Operation> verbs = new EnumMap<>(Verb.class);
-    verbs.put(Verb.GET, new GetOperation(store, rendering));
+    verbs.put(Verb.GET, new GetOperation(options, store, rendering));
     verbs.put(Verb.LIST, list);
     verbs.put(Verb.WATCH, watch);
     verbs.put(Verb.CREATE, new CreateOperation(decoder, writer, rendering));
@@ -96,10 +96,14 @@ public record ResourceEngine(
     verbs.put(
         Verb.DELETE,
         new DeleteOperation(
-            decoder, deleter, new UnsafeDeleter(store, verbAuthorizer, options), rendering));
+            options,
+            decoder,
+            deleter,
+            new UnsafeDeleter(store, verbAuthorizer, options),
+            rendering));
     verbs.put(
         Verb.DELETE_COLLECTION,
-        new DeleteCollectionOperation(version, decoder, list, deleter, lists));
+        new DeleteCollectionOperation(options, version, decoder, list, deleter, lists));
     return new ResourceEngine(catalog, store, admission, decoder, steps, deleter, rendering, verbs);
   }
 
@@ -112,6 +116,7 @@ public record ResourceEngine(
   ///
   /// @param handlers the handlers of the resources that need more than the generic ones
   public OperationDispatcher dispatcher(Map<GroupVersionResource, ResourceHandlers> handlers) {
-    return new DeepBodyDispatcher(new ResourceDispatcher(catalog, verbs, handlers));
+    return new DeepBodyDispatcher(
+        new ResourceDispatcher(steps.options(), catalog, verbs, handlers));
   }
 }

@@ -21,5 +21,20 @@ public enum EngineOption {
   DRY_RUNS_UNSAFE_DELETION,
 
   /// The error of a list names all its unreadable objects, not only the first.
-  LISTS_UNREADABLE_OBJECTS
+  LISTS_UNREADABLE_OBJECTS,
+  /// The response to a write that leaves no object has the `resourceVersion` of that write.
+  REPORTS_WRITTEN_VERSION,
+  /// A GET with a malformed `resourceVersion` is invalid instead of an internal error.
+  VALIDATES_GET_VERSION,
+  /// The error for a failed precondition has the object's key without the root of all keys.
+  SHOWS_RELATIVE_KEYS,
+  /// The response for an unknown path is a Status instead of plain text.
+  REPORTS_UNKNOWN_PATHS_AS_STATUS,
+  /// The keys of `managedFields` have no escapes for HTML.
+  WRITES_PLAIN_FIELD_KEYS,
+  /// A strategic merge patch reformats only the embedded JSON in the top-level fields that it
+  /// names.
+  PATCHES_ONLY_NAMED_FIELDS,
+  /// Lists, watches and deletions of collections apply `shardSelector`.
+  SELECTS_SHARDS
 }

@@ -3,8 +3,10 @@ package io.binnacle.kernel.operation;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.registry.ObjectStore;
+import io.binnacle.kernel.registry.StorageKeys;
 import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.spi.model.ObjectKey;
+import java.util.Set;
 
 /// The errors for failed preconditions, as upstream's store words them.
 public final class PreconditionErrors {
@@ -14,12 +16,22 @@ public final class PreconditionErrors {
   ///
   /// @param what `UID` or `ResourceVersion`
   public static ApiException failed(
-      ResourceDefinition resource, ObjectKey key, String what, String expected, String actual) {
+      Set<EngineOption> options,
+      ResourceDefinition resource,
+      ObjectKey key,
+      String what,
+      String expected,
+      String actual) {
+    String stored = ObjectStore.keyOf(resource, key);
+    String shown =
+        options.contains(EngineOption.SHOWS_RELATIVE_KEYS)
+            ? stored.substring(StorageKeys.ROOT.length() - 1)
+            : stored;
     return ApiErrors.conflict(
         resource.address(),
         key.name(),
         "StorageError: invalid object, Code: 4, Key: "
-            + ObjectStore.keyOf(resource, key)
+            + shown
             + ", ResourceVersion: 0, AdditionalErrorMsg: "
             + difference(what, expected, actual));
   }

@@ -44,7 +44,7 @@ public final class ListOperation implements Operation {
   private final ObjectStore store;
   private final Operation watch;
   private final ListRendering rendering;
-  private final boolean listsUnreadable;
+  private final Set<EngineOption> engineOptions;
 
   /// @param watch handles lists with `watch` in their options
   public ListOperation(
@@ -57,7 +57,7 @@ public final class ListOperation implements Operation {
     this.store = store;
     this.watch = watch;
     this.rendering = rendering;
-    this.listsUnreadable = options.contains(EngineOption.LISTS_UNREADABLE_OBJECTS);
+    this.engineOptions = options;
   }
 
   @Override
@@ -67,7 +67,7 @@ public final class ListOperation implements Operation {
     if (options.watch()) {
       return watch.execute(target);
     }
-    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, engineOptions, target, options);
     ListPage page = page(target, options, selection);
     store.recordList(target.definition(), page.examined(), page.objects().size());
     return rendering.list(target, format, page);
@@ -152,7 +152,8 @@ public final class ListOperation implements Operation {
   private static ListPage pageOfOne(
       ResourceSnapshot snapshot, ObjectKey onlyKey, SelectionPredicate selection) {
     List<ObjectVersion> objects = snapshot.get(onlyKey).filter(selection).stream().toList();
-    return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), 1);
+    return new ListPage(
+        snapshot.revision(), objects, "", OptionalLong.empty(), 1, selection.shard());
   }
 
   /// @param after the last key of the previous page
@@ -182,14 +183,15 @@ public final class ListOperation implements Operation {
         && (limit <= 0
             || objects.size() < limit
             || unreadable.get().isBefore(objects.getLast().key()))) {
-      throw listsUnreadable
+      throw engineOptions.contains(EngineOption.LISTS_UNREADABLE_OBJECTS)
           ? CorruptObjectErrors.ofList(
               target.definition().address(),
               snapshot.unreadableAfter(namespace, after, selection).map(UnreadableObject::cause))
           : unreadable.get().listError();
     }
     if (unreadable.isEmpty() && (!remainingObjects.hasNext() || objects.isEmpty())) {
-      return new ListPage(snapshot.revision(), objects, "", OptionalLong.empty(), examined);
+      return new ListPage(
+          snapshot.revision(), objects, "", OptionalLong.empty(), examined, selection.shard());
     }
     ObjectKey last = objects.getLast().key();
     String relative = namespace.isEmpty() ? last.toString() : last.name();
@@ -202,6 +204,7 @@ public final class ListOperation implements Operation {
         objects,
         ContinueToken.after(snapshot.revision(), relative).encode(),
         remaining,
-        examined);
+        examined,
+        selection.shard());
   }
 }

@@ -1,13 +1,16 @@
 package io.binnacle.kernel.read;
 
+import io.binnacle.apimachinery.codec.PartialJsonReader;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.selector.FieldSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
 import io.binnacle.apimachinery.value.TextSearch;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ObjectFilter;
+import io.binnacle.kernel.registry.ObjectFilter.IndexedField;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.resource.StorageTraits;
 import io.binnacle.kernel.strategy.Strategy;
@@ -21,9 +24,9 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/// Selects objects by the label selector, field selector and name of a request. Immutable and
-/// thread-safe.
+/// Selects objects by the selectors and the name of a request. Immutable and thread-safe.
 public final class SelectionPredicate implements ObjectFilter {
   private static final String NAME = "metadata.name";
   private static final String NAMESPACE = "metadata.namespace";
@@ -31,7 +34,10 @@ public final class SelectionPredicate implements ObjectFilter {
   /// Binnacle's own parameter, which selects the objects whose names contain its value.
   private static final String NAME_CONTAINS = "binnacleNameContains";
 
+  private static final PartialJsonReader UID = PartialJsonReader.only("metadata.uid");
+
   private final LabelSelector labels;
+  private final Optional<ShardSelector> shard;
   private final String namePart;
   private final List<Requirement> requirements;
   private final Strategy strategy;
@@ -43,8 +49,13 @@ public final class SelectionPredicate implements ObjectFilter {
   private record Requirement(String field, List<String> path, boolean equal, String value) {}
 
   private SelectionPredicate(
-      LabelSelector labels, String namePart, List<Requirement> requirements, RequestTarget target) {
+      LabelSelector labels,
+      Optional<ShardSelector> shard,
+      String namePart,
+      List<Requirement> requirements,
+      RequestTarget target) {
     this.labels = labels;
+    this.shard = shard;
     this.namePart = namePart;
     this.requirements = List.copyOf(requirements);
     this.strategy = target.strategy();
@@ -53,17 +64,27 @@ public final class SelectionPredicate implements ObjectFilter {
 
   /// The predicate of a list, watch or deletecollection.
   public static SelectionPredicate of(
-      KubernetesVersion version, RequestTarget target, CollectionOptions options) {
-    return of(LabelSelector.parse(version, options.labelSelector()), target, options);
+      KubernetesVersion version,
+      Set<EngineOption> engineOptions,
+      RequestTarget target,
+      CollectionOptions options) {
+    Optional<ShardSelector> shard =
+        Optional.of(QueryParameters.text(target.request().query(), "shardSelector"))
+            .filter(text -> !text.isEmpty() && engineOptions.contains(EngineOption.SELECTS_SHARDS))
+            .map(ShardSelector::parse);
+    return of(LabelSelector.parse(version, options.labelSelector()), shard, target, options);
   }
 
   /// The predicate of a request that Kubernetes does not have, so that no version's rules apply.
   public static SelectionPredicate of(RequestTarget target, CollectionOptions options) {
-    return of(LabelSelector.parse(options.labelSelector()), target, options);
+    return of(LabelSelector.parse(options.labelSelector()), Optional.empty(), target, options);
   }
 
   private static SelectionPredicate of(
-      LabelSelector labels, RequestTarget target, CollectionOptions options) {
+      LabelSelector labels,
+      Optional<ShardSelector> shard,
+      RequestTarget target,
+      CollectionOptions options) {
     List<Requirement> requirements = new ArrayList<>();
     for (FieldSelector.Requirement requirement :
         FieldSelector.parse(options.fieldSelector()).requirements()) {
@@ -77,7 +98,7 @@ public final class SelectionPredicate implements ObjectFilter {
       throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
     }
     String namePart = QueryParameters.text(target.request().query(), NAME_CONTAINS);
-    return new SelectionPredicate(labels, namePart, requirements, target);
+    return new SelectionPredicate(labels, shard, namePart, requirements, target);
   }
 
   private static boolean requiresName(List<Requirement> requirements, String name) {
@@ -94,7 +115,7 @@ public final class SelectionPredicate implements ObjectFilter {
 
   /// Whether it selects every object.
   boolean selectsEverything() {
-    return labels.isEmpty() && namePart.isEmpty() && requirements.isEmpty();
+    return labels.isEmpty() && shard.isEmpty() && namePart.isEmpty() && requirements.isEmpty();
   }
 
   /// The only object that can match; empty when several can.
@@ -122,7 +143,19 @@ public final class SelectionPredicate implements ObjectFilter {
   public boolean test(ObjectVersion version) {
     return TextSearch.contains(version.key().name(), namePart)
         && (labels.isEmpty() || labels.matches(version.labels()))
-        && matchesFields(version);
+        && matchesFields(version)
+        && (shard.isEmpty() || shard.get().matches(shardKey(version, shard.get())));
+  }
+
+  private static String shardKey(ObjectVersion version, ShardSelector selector) {
+    return selector.field().equals("namespace")
+        ? version.key().namespace()
+        : Metadata.uid(
+            version.valueIfParsed().orElseGet(() -> UID.read(version.stored().unsafeArray())));
+  }
+
+  Optional<String> shard() {
+    return shard.map(ShardSelector::toString);
   }
 
   @Override
@@ -163,7 +196,10 @@ public final class SelectionPredicate implements ObjectFilter {
   public boolean selects(ObjectValue object) {
     return TextSearch.contains(Metadata.name(object), namePart)
         && matchesLabels(object)
-        && matchesFields(object);
+        && matchesFields(object)
+        && shard
+            .map(selector -> selector.matches(Metadata.text(object, selector.field())))
+            .orElse(true);
   }
 
   public boolean matchesLabels(ObjectValue object) {

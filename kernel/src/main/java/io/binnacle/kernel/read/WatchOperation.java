@@ -7,6 +7,7 @@ import io.binnacle.kernel.exchange.WatchBody;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.ListVersion;
@@ -20,6 +21,7 @@ import io.binnacle.memory.RequestMemory;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Watches a collection: GET with `watch`.
@@ -34,16 +36,19 @@ public final class WatchOperation implements Operation {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
+  private final Set<EngineOption> engineOptions;
   private final KubernetesVersion version;
   private final ObjectStore store;
   private final WatchEncoding encoding;
   private final RandomGenerator random;
 
   public WatchOperation(
+      Set<EngineOption> engineOptions,
       KubernetesVersion version,
       ObjectStore store,
       WatchEncoding encoding,
       RandomGenerator random) {
+    this.engineOptions = engineOptions;
     this.version = version;
     this.store = store;
     this.encoding = encoding;
@@ -54,7 +59,7 @@ public final class WatchOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWatchableRoute(target);
     CollectionOptions options = CollectionOptions.of(target.request().query());
-    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, engineOptions, target, options);
     WatchStart start = start(options);
     TableRendering.checkIncludeObject(target, format);
     if (format.encoding() == Encoding.YAML) {

@@ -2,6 +2,7 @@ package io.binnacle.kernel.registry;
 
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Parses resourceVersions of requests and objects, with upstream's errors.
@@ -31,7 +32,7 @@ public final class ResourceVersionParser {
     try {
       return parse(version);
     } catch (NumberFormatException malformed) {
-      throw ApiErrors.withoutReason(fieldError(version));
+      throw ApiErrors.withoutReason(fieldError(version).toString());
     }
   }
 
@@ -68,9 +69,18 @@ public final class ResourceVersionParser {
     return revision < 0 ? Long.MAX_VALUE : revision;
   }
 
-  private static String fieldError(String version) {
-    return FieldError.invalid("resourceVersion", FieldError.quote(version), parseError(version))
-        .toString();
+  /// Returns the error of a malformed resourceVersion; empty for any other.
+  public static Optional<FieldError> errorOf(String version) {
+    try {
+      parse(version);
+      return Optional.empty();
+    } catch (NumberFormatException malformed) {
+      return Optional.of(fieldError(version));
+    }
+  }
+
+  private static FieldError fieldError(String version) {
+    return FieldError.invalid("resourceVersion", FieldError.quote(version), parseError(version));
   }
 
   private static String parseError(String version) {

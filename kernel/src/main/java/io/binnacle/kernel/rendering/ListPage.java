@@ -2,6 +2,7 @@ package io.binnacle.kernel.rendering;
 
 import io.binnacle.kernel.registry.ObjectVersion;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// A page of a list.
@@ -11,9 +12,11 @@ import java.util.OptionalLong;
 /// @param continueToken the `continue` token; empty for the last page
 /// @param remaining the number of objects on further pages, if known
 /// @param examined the number of objects that the selectors were applied to
+/// @param shard the shard to which the list is limited
 public record ListPage(
     long revision,
     List<ObjectVersion> objects,
     String continueToken,
     OptionalLong remaining,
-    int examined) {}
+    int examined,
+    Optional<String> shard) {}

@@ -201,6 +201,8 @@ public final class ListRendering {
       metadata.put("continue", page.continueToken());
     }
     page.remaining().ifPresent(r -> metadata.put("remainingItemCount", r));
+    page.shard()
+        .ifPresent(shard -> metadata.put("shardInfo", ObjectValue.of("selector", Value.of(shard))));
     return metadata.build();
   }
 

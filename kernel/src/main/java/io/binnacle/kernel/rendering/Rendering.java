@@ -9,6 +9,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.negotiation.OutputFormat.Encoding;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.ObjectView;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -22,6 +23,7 @@ import io.binnacle.spi.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// Writes responses with objects in the negotiated format. Stored JSON is sent unchanged where the
@@ -118,12 +120,12 @@ public final class Rendering {
   }
 
   /// A Status for a creation without an object in the response, such as that of a Binding.
-  public Response creationStatus(OutputFormat format) {
+  public Response creationStatus(OutputFormat format, ObjectValue metadata) {
     ObjectValue status =
         ObjectValue.builder()
             .put("kind", "Status")
             .put("apiVersion", "v1")
-            .put("metadata", ObjectValue.empty())
+            .put("metadata", metadata)
             .put("status", "Success")
             .put("code", 201)
             .build();
@@ -188,5 +190,14 @@ public final class Rendering {
         .put("apiVersion", kind.apiVersion())
         .put("metadata", Metadata.of(object))
         .build();
+  }
+
+  /// Returns the `metadata` of the Status that reports a successful write of an object.
+  public static ObjectValue statusMetadata(ObjectValue written, Set<EngineOption> engineOptions) {
+    return written
+        .at("metadata", "resourceVersion")
+        .filter(_ -> engineOptions.contains(EngineOption.REPORTS_WRITTEN_VERSION))
+        .map(version -> ObjectValue.of("resourceVersion", version))
+        .orElse(ObjectValue.empty());
   }
 }

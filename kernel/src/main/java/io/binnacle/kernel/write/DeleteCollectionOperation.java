@@ -1,11 +1,11 @@
 package io.binnacle.kernel.write;
 
-import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.read.CollectionOptions;
@@ -14,9 +14,12 @@ import io.binnacle.kernel.read.SelectionPredicate;
 import io.binnacle.kernel.registry.ObjectVersion;
 import io.binnacle.kernel.rendering.ListPage;
 import io.binnacle.kernel.rendering.ListRendering;
+import io.binnacle.spi.model.KubernetesVersion;
+import java.util.Set;
 
 /// DELETE of a collection: deletes each selected object.
 public final class DeleteCollectionOperation implements Operation {
+  private final Set<EngineOption> engineOptions;
   private final KubernetesVersion version;
   private final ObjectDecoder decoder;
   private final ListOperation lists;
@@ -24,11 +27,13 @@ public final class DeleteCollectionOperation implements Operation {
   private final ListRendering rendering;
 
   public DeleteCollectionOperation(
+      Set<EngineOption> engineOptions,
       KubernetesVersion version,
       ObjectDecoder decoder,
       ListOperation lists,
       ObjectDeleter deleter,
       ListRendering rendering) {
+    this.engineOptions = engineOptions;
     this.version = version;
     this.decoder = decoder;
     this.lists = lists;
@@ -42,7 +47,7 @@ public final class DeleteCollectionOperation implements Operation {
     // Checked first: nothing is deleted when the response cannot be written.
     ListRendering.requireList(target, format.shape());
     CollectionOptions options = CollectionOptions.of(target.request().query());
-    SelectionPredicate selection = SelectionPredicate.of(version, target, options);
+    SelectionPredicate selection = SelectionPredicate.of(version, engineOptions, target, options);
     DeleteOptions deletion = decoder.deleteOptions(target.request());
     deletion.requireValidForCollection();
     target.warnings().addAll(target.strategy().deletionWarnings(deletion.hasPropagationPolicy()));

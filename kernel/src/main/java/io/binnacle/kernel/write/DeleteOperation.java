@@ -4,6 +4,7 @@ import io.binnacle.kernel.exchange.Response;
 import io.binnacle.kernel.negotiation.Negotiation;
 import io.binnacle.kernel.negotiation.OutputFormat;
 import io.binnacle.kernel.operation.DeleteOptions;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.Operation;
 import io.binnacle.kernel.operation.RequestTarget;
@@ -12,19 +13,23 @@ import io.binnacle.kernel.strategy.KindTraits.StrategyOption;
 import io.binnacle.kernel.write.ObjectDeleter.DeletionResult;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
+import java.util.Set;
 
 /// DELETE of one object.
 public final class DeleteOperation implements Operation {
+  private final Set<EngineOption> engineOptions;
   private final ObjectDecoder decoder;
   private final ObjectDeleter deleter;
   private final UnsafeDeleter unsafeDeleter;
   private final Rendering rendering;
 
   public DeleteOperation(
+      Set<EngineOption> engineOptions,
       ObjectDecoder decoder,
       ObjectDeleter deleter,
       UnsafeDeleter unsafeDeleter,
       Rendering rendering) {
+    this.engineOptions = engineOptions;
     this.decoder = decoder;
     this.deleter = deleter;
     this.unsafeDeleter = unsafeDeleter;
@@ -55,7 +60,7 @@ public final class DeleteOperation implements Operation {
   }
 
   /// The Status for a deletion whose response does not have the object.
-  private static ObjectValue successStatus(RequestTarget target, ObjectValue object) {
+  private ObjectValue successStatus(RequestTarget target, ObjectValue object) {
     ObjectValue.Builder details = ObjectValue.builder().put("name", Metadata.name(object));
     String group = target.definition().address().group();
     if (!group.isEmpty()) {
@@ -66,7 +71,7 @@ public final class DeleteOperation implements Operation {
     return ObjectValue.builder()
         .put("kind", "Status")
         .put("apiVersion", "v1")
-        .put("metadata", ObjectValue.empty())
+        .put("metadata", Rendering.statusMetadata(object, engineOptions))
         .put("status", Value.of("Success"))
         .put("details", details.build())
         .build();

@@ -39,7 +39,7 @@ public final class ObjectDeleter {
   ///
   /// @param object the last state of the object, or its current one while it waits for finalizers
   /// @param wasDeleted upstream's `wasDeleted`: whether the object was removed
-  record DeletionResult(WriteResult object, boolean wasDeleted) {}
+  public record DeletionResult(WriteResult object, boolean wasDeleted) {}
 
   DeletionResult delete(RequestTarget target, DeleteOptions options) {
     return delete(target, options, /* needsAdmission= */ true);
@@ -147,6 +147,7 @@ public final class ObjectDeleter {
           && !Metadata.finalizers(object).isEmpty()) {
         // Upstream has then replaced the precondition by an empty one.
         throw PreconditionErrors.failed(
+            steps.options(),
             target.definition(),
             target.key(),
             "ResourceVersion",

@@ -56,7 +56,7 @@ public final class ObjectWriter {
   WriteResult create(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
     KnownGoodObject known = knownGood.createdLike(target, submitted.object());
     WriteRequest write = steps.writeRequest(target, options, submitted, ObjectValue.empty(), known);
-    write = write.withEmbeddedJson(Optional::empty);
+    write = write.withEmbeddedJson(steps.options(), Optional::empty);
     ObjectValue object = steps.withDefaults(write);
     object = steps.withFieldManagers(write, object);
     WriteSteps.Admitted mutated = steps.afterMutatingAdmission(write, object);
@@ -279,7 +279,7 @@ public final class ObjectWriter {
       SubmittedObject submitted = update.object().apply(old);
 
       WriteRequest write = steps.writeRequest(target, options, submitted, old, known);
-      write = write.withEmbeddedJson(this::readStored);
+      write = write.withEmbeddedJson(steps.options(), this::readStored);
       ObjectValue shown = steps.withDefaults(write);
       shown = steps.withFieldManagers(write, shown);
       WriteSteps.Admitted admitted = steps.afterMutatingAdmission(write, shown);
@@ -374,20 +374,31 @@ public final class ObjectWriter {
           .isPresent();
     }
 
+    private ObjectValue withVersionOfDeletion(ObjectValue object, Optional<ObjectVersion> deleted) {
+      return options.dryRun() || !steps.has(EngineOption.REPORTS_WRITTEN_VERSION)
+          ? object
+          : object.withAt(
+              Value.of(Long.toString(deleted.orElseThrow().revision())),
+              "metadata",
+              "resourceVersion");
+    }
+
     WriteResult result(Optional<ObjectVersion> version) {
       if (notPersisted.isEmpty()) {
         version.orElseThrow().forms().recordWrite(target.resource(), written);
       }
       return notPersisted
+          .map(object -> withVersionOfDeletion(object, version))
           .<WriteResult>map(object -> new WriteResult.NotPersisted(object, created))
           .orElseGet(() -> new WriteResult.Stored(version.orElseThrow(), created));
     }
   }
 
-  private static void checkUid(RequestTarget target, String expected, ObjectValue old) {
+  private void checkUid(RequestTarget target, String expected, ObjectValue old) {
     String uid = Metadata.uid(old);
     if (!expected.isEmpty() && !expected.equals(uid)) {
-      throw PreconditionErrors.failed(target.definition(), target.key(), "UID", expected, uid);
+      throw PreconditionErrors.failed(
+          steps.options(), target.definition(), target.key(), "UID", expected, uid);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.kernel.write;
 
+import io.binnacle.apimachinery.codec.DecoderInput;
 import io.binnacle.apimachinery.codec.GoValues;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
@@ -93,9 +94,10 @@ public final class PatchOperation implements Operation {
                       .get()
                       .orElseGet(() -> Patch.of(type, checked, body, options.fieldValidation()));
               patch.set(Optional.of(parsedPatch));
+              SubmittedObject patched =
+                  applyPatch(target, options, parsedPatch, view.showWithFieldManagers(old));
               return withCheckedKey(
-                  target,
-                  applyPatch(target, options, parsedPatch, view.showWithFieldManagers(old)));
+                  target, patched.withInput(DecoderInput.of(() -> body), patched.emptyFields()));
             });
     WriteResult written = writer.update(target, options.as(WriteOptions.Kind.UPDATE), update);
     return rendering.writeResult(target, view, format, written);

@@ -6,6 +6,7 @@ import io.binnacle.apimachinery.rawextension.EmbeddedJson;
 import io.binnacle.apimachinery.rawextension.WriteFormat;
 import io.binnacle.apimachinery.schema.OmittedEmptyFields;
 import io.binnacle.kernel.catalog.ServedResource;
+import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.registry.KnownGoodObject;
@@ -16,6 +17,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -71,14 +73,20 @@ record WriteRequest(
   }
 
   /// Returns the same write with the texts of its embedded JSON.
-  WriteRequest withEmbeddedJson(Supplier<Optional<ObjectValue>> stored) {
+  WriteRequest withEmbeddedJson(
+      Set<EngineOption> engineOptions, Supplier<Optional<ObjectValue>> stored) {
     List<String> paths = resource().storageConversion().embeddedJsonPaths();
     if (paths.isEmpty()) {
       return this;
     }
     String type = target.request().headers().first("content-type").orElse("");
     boolean isInternal = target.request().raw().client().isInternal();
-    WriteFormat format = WriteFormat.of(type, isInternal, isIdleApply());
+    WriteFormat format =
+        WriteFormat.of(
+            type,
+            isInternal,
+            isIdleApply(),
+            engineOptions.contains(EngineOption.PATCHES_ONLY_NAMED_FIELDS));
     boolean writesStatus = !creates() && target.request().subresource().equals("status");
     var request = new EmbeddedJson.Request(format, submitted.input().body(), writesStatus);
     EmbeddedJson texts = EmbeddedJson.of(target.view().schema(), paths, request, old, stored);

@@ -62,6 +62,10 @@ public final class WriteSteps {
     this.random = random;
   }
 
+  public Set<EngineOption> options() {
+    return engineOptions;
+  }
+
   boolean has(EngineOption option) {
     return engineOptions.contains(option);
   }
@@ -129,7 +133,12 @@ public final class WriteSteps {
         has(EngineOption.KEEPS_MANAGERS_AFTER_FAILURE) ? ManagedFields.entries(live) : List.of();
     return manager
         .tryUpdate(live, shown, object -> asSent(write, object), name, write.now())
+        .map(this::withKeysOfVersion)
         .orElseGet(() -> ManagedFields.withEntries(shown, new ListValue(afterFailure)));
+  }
+
+  private ObjectValue withKeysOfVersion(ObjectValue object) {
+    return has(EngineOption.WRITES_PLAIN_FIELD_KEYS) ? PlainFieldKeys.in(object) : object;
   }
 
   /// Restores what normalizing has changed inside atomic lists, where upstream sees a difference.
@@ -162,7 +171,7 @@ public final class WriteSteps {
           "failed to convert new object (%s/%s; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1"
               .formatted(target.key().namespace(), target.key().name()));
     }
-    return applied;
+    return withKeysOfVersion(applied);
   }
 
   /// An object after mutating admission, with the write that continues from it.

@@ -31,9 +31,9 @@ public @interface BinnacleTest {
   /// default, so that tests can write every status themselves.
   String[] controllers() default {};
 
-  /// The Kubernetes version to serve: `1.34`, `1.35`, `1.36`, `1.37` or `latest`. If it is empty,
-  /// the JUnit configuration parameter `binnacle.test.kubernetesVersion` selects the version, and
-  /// otherwise it is 1.36. [ForEachKubernetesVersion] repeats a test for several versions.
+  /// The Kubernetes version to serve: `1.34` to `1.38`, or `latest`. If it is empty, the JUnit
+  /// configuration parameter `binnacle.test.kubernetesVersion` selects the version, and otherwise
+  /// it is 1.37. [ForEachKubernetesVersion] repeats a test for several versions.
   String kubernetesVersion() default "";
 
   /// The feature gates to set, for example `HPAScaleToZero=true`. The test fails if Binnacle cannot

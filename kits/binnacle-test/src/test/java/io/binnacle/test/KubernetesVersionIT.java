@@ -28,7 +28,7 @@ class KubernetesVersionIT {
     @Test
     @BinnacleTest
     void followsTheParameter(KubernetesClient client) {
-      assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("37");
+      assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("38");
     }
 
     @Test
@@ -41,7 +41,7 @@ class KubernetesVersionIT {
   @Test
   void aParameterSelectsTheVersionOfTestsThatSpecifyNone() {
     TestExecutionSummary summary =
-        JUnitRun.of(Map.of("binnacle.test.kubernetesVersion", "1.37"), InAMatrix.class);
+        JUnitRun.of(Map.of("binnacle.test.kubernetesVersion", "1.38"), InAMatrix.class);
 
     assertThat(summary.getFailures()).extracting(each -> each.getException()).isEmpty();
     assertThat(summary.getTestsSucceededCount()).isEqualTo(2);

@@ -43,8 +43,8 @@ class PluginTestServerIT {
 
   @Test
   void theConfigurationSelectsTheKubernetesVersion() {
-    try (var server = PluginTestServer.start(SamplePlugin.class, "kubernetes-version: '1.37'")) {
-      assertThat(server.admin().get("/version").text()).contains("v1.37.");
+    try (var server = PluginTestServer.start(SamplePlugin.class, "kubernetes-version: '1.38'")) {
+      assertThat(server.admin().get("/version").text()).contains("v1.38.");
     }
   }
 

@@ -3,6 +3,8 @@ package io.binnacle.cel;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
 import dev.cel.common.ast.CelExpr;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +85,7 @@ final class CelGoMessages {
 
   /// Returns the errors of checking the types of an expression.
   static List<ErrorListing.LocatedError> typeErrors(
-      List<CelIssue> issues, CelAbstractSyntaxTree tree) {
+      KubernetesVersion version, List<CelIssue> issues, CelAbstractSyntaxTree tree) {
     Map<Long, CelExpr> byId = ExpressionTrees.byId(tree.getExpr());
     Set<Long> hidden = new HashSet<>();
     for (CelIssue issue : issues) {
@@ -116,6 +118,8 @@ final class CelGoMessages {
         }
       } else if (unresolved.matches()) {
         errors.add(error(issue, "unexpected failed resolution of '" + unresolved.group(1) + "'"));
+      } else if (isUndeclared(issue) && VersionChange.CEL_OMITS_EMPTY_CONTAINER.isIn(version)) {
+        errors.add(error(issue, withCelGoTypes(message.replace(" (in container '')", ""))));
       } else if (!UNRESOLVED_FIELD_TYPE.matcher(message).matches()) {
         errors.add(error(issue, withCelGoTypes(message)));
       }

@@ -176,7 +176,7 @@ public final class Environment {
       }
       CelValidationResult checked = checker(syntax, text, raw, isStored).check(raw);
       if (checked.hasError()) {
-        return refused(text, CelGoMessages.typeErrors(checked.getErrors(), raw));
+        return refused(text, CelGoMessages.typeErrors(version, checked.getErrors(), raw));
       }
       CelAbstractSyntaxTree tree = checked.getAst();
       errors = LiteralChecks.errors(tree);

@@ -98,7 +98,8 @@ record EstimatedCall(
   private Optional<Size> resultSize() {
     return Optional.ofNullable(
         switch (operation()) {
-          case "copy", "list_reverse", "list_flatten", "list_flatten_int" -> size(0);
+          case "copy", "urlPart", "list_reverse", "list_flatten", "list_flatten_int" -> size(0);
+          case "escapedPath" -> new Size(min(0), max(0).times(CostOrLength.ONE.plus(2)));
           case "string_to_bytes" -> Size.of(min(0).bits(), max(0).bits() * 4);
           case "bytes_to_string" -> Size.of(min(0).bits() >>> 2, max(0).bits());
           case "strings_quote" -> Size.of(min(0).bits() + 2, max(0).bits() * 2 + 2);
@@ -126,6 +127,10 @@ record EstimatedCall(
       case "cidr", "isCIDR", "isIP", "quantity", "isQuantity", "semver", "isSemver" -> "parse";
       case "ip" -> overload.equals("cidr_ip") ? overload : "parse";
       case "matches" -> VersionChange.CEL_REVISED_COSTS.isIn(version) ? "matches_string" : overload;
+      case "getScheme", "getHost", "getHostname", "getPort", "getQuery" ->
+          VersionChange.CEL_URL_PART_LENGTHS.isIn(version) ? "urlPart" : overload;
+      case "getEscapedPath" ->
+          VersionChange.CEL_URL_PART_LENGTHS.isIn(version) ? "escapedPath" : overload;
       case "find", "findAll" -> "find";
       case "sort", "@sortByAssociatedKeys" -> "sort";
       case "dyn",

@@ -95,6 +95,13 @@ class ExpressionsTest {
         .isEqualTo(answer);
   }
 
+  @Test
+  void since138AnUndeclaredReferenceHasNoContainer() throws Exception {
+    assertThat(new Evaluations(KubernetesRelease.of("1.38").version()).answer("other"))
+        .contains("undeclared reference to 'other'")
+        .doesNotContain("container");
+  }
+
   /// Earlier versions of Kubernetes panic.
   @ParameterizedTest
   @CsvSource({"==", "+"})

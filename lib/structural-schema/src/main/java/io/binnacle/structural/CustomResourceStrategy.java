@@ -1,10 +1,13 @@
 package io.binnacle.structural;
 
+import io.binnacle.apimachinery.error.DeclaredErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.metadata.SharedDeclaredRules;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -15,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Prepares and validates writes of a custom resource in one version, as upstream's
 /// `customResourceStrategy` and, for writes to `/status`, `statusStrategy`.
@@ -95,8 +99,9 @@ public final class CustomResourceStrategy {
     List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(
-          ObjectMetaRules.errorsOnCreate(
-              schema.version(), ObjectNameRule.DNS_SUBDOMAIN, namespaced, object));
+          withDeclaredErrors(
+              ObjectMetaRules.errorsOnCreate(
+                  schema.version(), ObjectNameRule.DNS_SUBDOMAIN, namespaced, object)));
       errors.addAll(schema.valueErrors(object));
       scale.ifPresent(s -> errors.addAll(s.specErrors(object)));
       scale.ifPresent(s -> errors.addAll(s.statusErrors(object)));
@@ -137,8 +142,18 @@ public final class CustomResourceStrategy {
   }
 
   private List<FieldError> metadataErrors(ObjectValue object, ObjectValue old) {
-    return ObjectMetaRules.errorsOnUpdate(
-        object, old, ObjectMetaRules.CommonErrors.of(schema.version(), object));
+    return withDeclaredErrors(
+        ObjectMetaRules.errorsOnUpdate(
+            object, old, ObjectMetaRules.CommonErrors.of(schema.version(), object)));
+  }
+
+  private List<FieldError> withDeclaredErrors(List<FieldError> metadataErrors) {
+    return metadataErrors.isEmpty() || !VersionChange.DECLARED_METADATA_RULES.isIn(schema.version())
+        ? metadataErrors
+        : DeclaredErrors.merge(
+            metadataErrors,
+            SharedDeclaredRules.ofMetadata(metadataErrors),
+            UnaryOperator.identity());
   }
 
   /// Returns warnings about the names of new finalizers.

@@ -110,6 +110,7 @@ final class SchemaCompiler {
             SchemaNode.EMBEDDED_RESOURCE | SchemaNode.HAS_EMBEDDED_RESOURCES)
         | bit(intOrString, SchemaNode.INT_OR_STRING)
         | bit(intOrString || !VersionChange.SIZED_NUMBERS.isIn(version), SchemaNode.UNSIZED_NUMBERS)
+        | bit(VersionChange.TOO_FEW_AND_TOO_SHORT.isIn(version), SchemaNode.TOO_FEW_ERRORS)
         | bit(
             schema.text("x-kubernetes-map-type").filter("atomic"::equals).isPresent(),
             SchemaNode.ATOMIC_MAP)

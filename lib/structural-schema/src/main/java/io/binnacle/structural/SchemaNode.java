@@ -77,6 +77,9 @@ record SchemaNode(
   /// Numbers, and the limits for them, need not fit the type and format of the schema.
   static final int UNSIZED_NUMBERS = 1 << 14;
 
+  /// A value below a minimum size has its own type of error.
+  static final int TOO_FEW_ERRORS = 1 << 15;
+
   /// The flags that a schema also gets from the schemas within it.
   static final int FROM_INNER =
       HAS_DEFAULTS | HAS_EMBEDDED_RESOURCES | HAS_UNIQUE_ITEMS | HAS_RULES;

@@ -280,7 +280,7 @@ public final class StructuralSchema {
   private static boolean blocksRules(FieldError error) {
     return switch (error.type()) {
       case NOT_SUPPORTED, REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
-      case NOT_FOUND, DUPLICATE, INVALID, FORBIDDEN, INTERNAL -> false;
+      case NOT_FOUND, DUPLICATE, INVALID, TOO_SHORT, TOO_FEW, FORBIDDEN, INTERNAL -> false;
     };
   }
 }

@@ -266,14 +266,14 @@ final class ValueValidator {
         }
       }
       case Constraint.Text text when value instanceof TextValue given ->
-          checkText(given.text(), text, result);
+          checkText(given.text(), text, schema, result);
       case Constraint.Range range when value instanceof NumberValue number ->
           checkRange(number, range, schema, result);
       case Constraint.Items items when value instanceof ListValue list ->
-          checkSize(list, items, result);
+          checkSize(list, items, schema, result);
       case Constraint.Enumeration(List<Value> values) -> checkEnumeration(value, values, result);
       case Constraint.Members members when value instanceof ObjectValue object ->
-          checkSize(object, members, result);
+          checkSize(object, members, schema, result);
       case Constraint.Required(List<String> names) when value instanceof ObjectValue object ->
           checkRequired(object, names, result);
       default -> {}
@@ -342,7 +342,8 @@ final class ValueValidator {
     }
   }
 
-  private void checkText(String text, Constraint.Text limits, ValidationResult result) {
+  private void checkText(
+      String text, Constraint.Text limits, SchemaNode schema, ValidationResult result) {
     boolean limited = limits.minLength() > 0 || limits.maxLength() < Long.MAX_VALUE;
     long length = limited ? text.codePointCount(0, text.length()) : 0;
     if (length > limits.maxLength()) {
@@ -354,10 +355,15 @@ final class ValueValidator {
                 FieldError.tooLong(errorPath(name), (int) limits.maxLength()));
           });
     } else if (length < limits.minLength()) {
-      addInvalid(
-          FieldError.quote(text),
-          " in body should be at least " + limits.minLength() + " chars long",
-          result);
+      String problem = " in body should be at least " + limits.minLength() + " chars long";
+      if (schema.has(SchemaNode.TOO_FEW_ERRORS)) {
+        result.add(
+            () ->
+                new Violation(
+                    name() + problem, FieldError.tooShort(errorPath(name()), limits.minLength())));
+      } else {
+        addInvalid(FieldError.quote(text), problem, result);
+      }
     } else if (!limits.pattern().isEmpty()) {
       Optional<String> malformed = GoPattern.error(limits.pattern());
       if (malformed.isPresent() || !GoPattern.matchString(limits.pattern(), text)) {
@@ -368,23 +374,32 @@ final class ValueValidator {
     }
   }
 
-  private void checkSize(ListValue list, Constraint.Items limits, ValidationResult result) {
-    checkLeast(list.size(), limits.minItems(), " items", result);
+  private void checkSize(
+      ListValue list, Constraint.Items limits, SchemaNode schema, ValidationResult result) {
+    checkLeast(list.size(), limits.minItems(), " items", schema, result);
     checkMost(list.size(), limits.maxItems(), " items", result);
     if (limits.unique() && list.stream().distinct().count() < list.size()) {
       addInvalid("\"\"", " in body shouldn't contain duplicates", result);
     }
   }
 
-  private void checkSize(ObjectValue object, Constraint.Members limits, ValidationResult result) {
-    checkLeast(object.size(), limits.minProperties(), " properties", result);
+  private void checkSize(
+      ObjectValue object, Constraint.Members limits, SchemaNode schema, ValidationResult result) {
+    checkLeast(object.size(), limits.minProperties(), " properties", schema, result);
     checkMost(object.size(), limits.maxProperties(), " properties", result);
   }
 
-  private void checkLeast(int size, long least, String counted, ValidationResult result) {
+  private void checkLeast(
+      int size, long least, String counted, SchemaNode schema, ValidationResult result) {
     if (size < least) {
-      addInvalid(
-          Integer.toString(size), " in body should have at least " + least + counted, result);
+      String problem = " in body should have at least " + least + counted;
+      if (schema.has(SchemaNode.TOO_FEW_ERRORS)) {
+        result.add(
+            () ->
+                new Violation(name() + problem, FieldError.tooFew(errorPath(name()), size, least)));
+      } else {
+        addInvalid(Integer.toString(size), problem, result);
+      }
     }
   }
 

@@ -171,7 +171,7 @@ public final class BuiltInApis {
         JobKind.definition(features),
         // certificates.k8s.io/v1
         CertificateSigningRequestKind.definition(),
-        ClusterTrustBundleKind.definition(),
+        ClusterTrustBundleKind.definition(features),
         PodCertificateRequestKind.definition(features),
         // networking.k8s.io/v1
         IngressClassKind.definition(features),

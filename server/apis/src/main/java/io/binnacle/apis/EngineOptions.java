@@ -2,6 +2,7 @@ package io.binnacle.apis;
 
 import static io.binnacle.apimachinery.features.FeatureGate.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kernel.operation.EngineOption;
@@ -39,6 +40,27 @@ public final class EngineOptions {
           allowsUnsafeDeletion
               ? EngineOption.DRY_RUNS_UNSAFE_DELETION
               : EngineOption.IGNORES_UNSAFE_DELETION);
+    }
+    if (VersionChange.STATUS_HAS_RESOURCE_VERSION.isIn(features)) {
+      options.add(EngineOption.REPORTS_WRITTEN_VERSION);
+    }
+    if (VersionChange.PLAIN_MANAGED_FIELD_KEYS.isIn(features)) {
+      options.add(EngineOption.WRITES_PLAIN_FIELD_KEYS);
+    }
+    if (VersionChange.PARTIAL_STRATEGIC_PATCH.isIn(features)) {
+      options.add(EngineOption.PATCHES_ONLY_NAMED_FIELDS);
+    }
+    if (VersionChange.GET_VERSION_INVALID.isIn(features)) {
+      options.add(EngineOption.VALIDATES_GET_VERSION);
+    }
+    if (VersionChange.RELATIVE_KEY_IN_ERRORS.isIn(features)) {
+      options.add(EngineOption.SHOWS_RELATIVE_KEYS);
+    }
+    if (VersionChange.JSON_PAGE_NOT_FOUND.isIn(features)) {
+      options.add(EngineOption.REPORTS_UNKNOWN_PATHS_AS_STATUS);
+    }
+    if (FeatureGate.SHARDED_LIST_AND_WATCH.isEnabledIn(features)) {
+      options.add(EngineOption.SELECTS_SHARDS);
     }
     return HashTables.setOf(options);
   }

@@ -25,7 +25,7 @@ class BuiltInApisTest {
 
   @Test
   void servesTheGenerallyAvailableGroups() {
-    assertThat(catalog.groups()).hasSize(21);
+    assertThat(catalog.groups()).hasSize(22);
     assertThat(catalog.groups().get("autoscaling")).containsExactly("v2", "v1");
     assertThat(catalog.all()).hasSizeGreaterThan(60);
   }

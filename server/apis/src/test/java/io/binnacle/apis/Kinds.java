@@ -7,13 +7,16 @@ import io.binnacle.kernel.resource.ResourceDefinition;
 import io.binnacle.kernel.strategy.Strategy;
 import io.binnacle.spi.model.KubernetesFeatures;
 
-/// Finds the definitions of built-in kinds for tests.
+/// Finds the definitions of built-in kinds for tests, by default those of [#RECORDED].
 public final class Kinds {
+  /// The version whose responses the tables and the golden files have, unless they name another.
+  public static final KubernetesRelease RECORDED = KubernetesRelease.of("1.36");
+
   private Kinds() {}
 
   /// @param resource e.g. `pods` or `deployments.apps`, in the preferred version
   public static KindDefinition of(String resource) {
-    return of(KubernetesRelease.DEFAULT.defaults(), resource);
+    return of(RECORDED.defaults(), resource);
   }
 
   public static KindDefinition of(KubernetesFeatures features, String resource) {
@@ -24,7 +27,7 @@ public final class Kinds {
   }
 
   public static KindDefinition of(ResourceDefinition resource) {
-    return of(KubernetesRelease.DEFAULT.defaults(), resource);
+    return of(RECORDED.defaults(), resource);
   }
 
   public static KindDefinition of(KubernetesFeatures features, ResourceDefinition resource) {
@@ -36,7 +39,7 @@ public final class Kinds {
 
   /// Returns the strategy of a resource in a cluster without objects.
   public static Strategy strategy(String resource) {
-    return strategy(KubernetesRelease.DEFAULT.defaults(), resource);
+    return strategy(RECORDED.defaults(), resource);
   }
 
   public static Strategy strategy(KubernetesFeatures features, String resource) {

@@ -1,6 +1,7 @@
 package io.binnacle.server;
 
 import io.binnacle.aggregation.ApiAggregator;
+import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.token.IssuerDiscovery;
@@ -74,6 +75,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Wires all that a request passes before it reaches the store, and the paths that the server
 /// answers itself.
@@ -180,7 +182,9 @@ final class RequestComponentsFactory {
                 RequestComponents.SELF),
             List.of(store::answerJoinRequest),
             aggregation,
-            ownPaths(aggregation, dashboard, undelete(authorization, finished::join), limits, port),
+            withUnknownPaths(
+                ownPaths(
+                    aggregation, dashboard, undelete(authorization, finished::join), limits, port)),
             api.catalog(),
             runtime.metrics(),
             new AuditIds(runtime.random()),
@@ -334,5 +338,15 @@ final class RequestComponentsFactory {
         clock,
         runtime.metrics()::recordClientCertificate,
         storage::noteClient);
+  }
+
+  private List<PathHandler> withUnknownPaths(List<PathHandler> known) {
+    PathHandler unknown =
+        _ -> {
+          throw ApiErrors.pageNotFound();
+        };
+    return VersionChange.JSON_PAGE_NOT_FOUND.isIn(options.features())
+        ? Stream.concat(known.stream(), Stream.of(unknown)).toList()
+        : known;
   }
 }

@@ -21,7 +21,7 @@ class DebugPagesTest {
     try (MemberServer server = new MemberServer("a", store, scratch).ready()) {
       assertThat(server.getAs("/statusz", "*/*").text())
           .startsWith("\napiserver statusz\nWarning: ")
-          .contains("Emulation version: 1.36");
+          .contains("Emulation version: 1.37");
 
       String type = "application/json;g=config.k8s.io;as=Statusz;v=";
       MemberServer.Answer beta = server.getAs("/statusz", type + "v1beta1");

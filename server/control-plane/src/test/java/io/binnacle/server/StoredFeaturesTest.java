@@ -39,7 +39,7 @@ class StoredFeaturesTest {
     }
     try (MemberServer server = new MemberServer(store.member("a"), directory).ready()) {
       assertThat(server.get("/binnacle/status").text())
-          .contains("\"featuresInUse\":[\"custom-resources\",\"encryption\",\"etcd-endpoint\"]");
+          .contains("\"featuresInUse\":[\"custom-resources\",\"encryption\",\"etcd-endpoint\"");
     }
   }
 

@@ -105,7 +105,7 @@ class ChangedCrdTest {
   }
 
   @Test
-  void aManagerInARemovedVersionFailsEveryApplyUntilAnUpdateResetsTheManagers() {
+  void aManagerInARemovedVersionFailsEveryApplyUntilTheManagersAreReset() {
     apply("v2", "{size: s}");
     redefine(version("v1", SIZE));
 
@@ -114,7 +114,7 @@ class ChangedCrdTest {
     assertThat(failed.text("message"))
         .isEqualTo("request to convert CR to an invalid group/version: example.com/v2");
 
-    writeBack("v1");
+    definitions.engine.patch(path("v1"), json("{'metadata':{'managedFields':[{}]}}"));
     assertThat(read().body().items("metadata", "managedFields")).isEmpty();
     assertThat(apply("v1", "{size: s}").code()).isEqualTo(200);
   }

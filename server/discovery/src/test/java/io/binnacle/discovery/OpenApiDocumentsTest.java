@@ -214,7 +214,7 @@ class OpenApiDocumentsTest {
 
   @Test
   void theDocumentHasTheMinorVersionAndDescribesQuantities() {
-    assertThat(VERSION_2.text("info", "version")).contains("1.36");
+    assertThat(VERSION_2.text("info", "version")).contains("1.37");
     assertThat(
             VERSION_2.text(
                 "definitions", "io.k8s.apimachinery.pkg.api.resource.Quantity", "description"))

@@ -3,6 +3,7 @@ package io.binnacle.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.backup.BackupKey;
 import io.binnacle.spi.storage.ReadOptions;
@@ -94,7 +95,7 @@ class StartupManifestsTest {
   private StartupManifests read(String text) throws Exception {
     return StartupManifests.readUnchecked(
             List.of(Files.writeString(folder.resolve("m.yaml"), text)))
-        .checkedFor(BuiltInApis.defaults());
+        .checkedFor(BuiltInApis.of(KubernetesRelease.of("1.36").defaults()));
   }
 
   private static List<String> names(StartupManifests manifests) {

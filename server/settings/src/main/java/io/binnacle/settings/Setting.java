@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// All settings: each is a flag, an environment variable and a key of the configuration file.
 ///
@@ -71,9 +70,9 @@ public final class Setting<T> implements Comparable<Setting<?>> {
       common(Topic.GENERAL, "kubernetes-version", text("VERSION"))
           .help(
               "Kubernetes version of a new cluster: "
-                  + KubernetesRelease.ALL.stream()
-                      .map(Object::toString)
-                      .collect(Collectors.joining(", "))
+                  + KubernetesRelease.ALL.getFirst()
+                  + " to "
+                  + KubernetesRelease.LATEST
                   + ". Defaults to "
                   + KubernetesRelease.DEFAULT
                   + ". Also accepts latest, and go.mod"

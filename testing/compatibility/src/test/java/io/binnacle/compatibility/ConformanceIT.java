@@ -94,8 +94,8 @@ class ConformanceIT {
     List<String> runnable =
         all.stream().filter(name -> cannotRun.stream().noneMatch(name::startsWith)).toList();
     assertThat(all).as(listed.err()).hasSize(publishedSpecs());
-    // The default version lacks some of these specs.
-    int fewest = TestRun.current().kubernetes().isPresent() ? cannotRun.size() : 1;
+    // Kubernetes 1.36 lacks some of these specs.
+    int fewest = GoProgram.versionUnderTest().equals("1.36") ? 1 : cannotRun.size();
     assertThat(runnable)
         .as("specs without %s", cannotRun)
         .hasSizeBetween(all.size() - cannotRun.size(), all.size() - fewest);

@@ -218,7 +218,16 @@ public final class GoProgram {
   /// @param building the command that builds it
   private GoProgram(
       String name, String module, String sources, String library, List<String> building) {
-    this(name, module, sources, library, building, TestRun.current().kubernetes());
+    this(
+        name,
+        module,
+        sources,
+        library,
+        building,
+        // kubectl works with the neighboring versions, and shares its libraries with other clients.
+        module.equals("kubectl")
+            ? TestRun.current().kubernetes()
+            : Optional.of(versionUnderTest()));
   }
 
   private GoProgram(
@@ -282,10 +291,12 @@ public final class GoProgram {
 
   /// Returns this program as a minor version of Kubernetes has it, whatever `-Dkubernetes` says.
   GoProgram inRelease(String minorVersion) {
-    // The default version has no file of its own: the modules require it themselves.
-    Optional<String> other =
-        Optional.of(minorVersion).filter(minor -> Files.exists(versionFile(minor)));
-    return new GoProgram(name, module, sources, library, building, other);
+    return new GoProgram(name, module, sources, library, building, Optional.of(minorVersion));
+  }
+
+  /// Returns `-Dkubernetes`, or else the version of a new cluster, as [KubectlClusterIT] checks.
+  static String versionUnderTest() {
+    return TestRun.current().kubernetes().orElse("1.37");
   }
 
   /// Skips a test where Go is missing.
@@ -357,7 +368,9 @@ public final class GoProgram {
 
   /// The minor version of Kubernetes that replaces the one in the module's own `go.mod`.
   private Optional<String> otherRelease() {
-    return version.filter(_ -> VERSIONED_MODULES.contains(module));
+    // The version that the modules require themselves has no file.
+    return version.filter(
+        minor -> VERSIONED_MODULES.contains(module) && Files.exists(versionFile(minor)));
   }
 
   Path moduleFile() {

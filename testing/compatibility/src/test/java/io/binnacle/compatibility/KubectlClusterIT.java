@@ -110,7 +110,7 @@ class KubectlClusterIT extends KubectlTest {
         .isSorted();
     assertThat(kubectl.ok("version"))
         .contains("Client Version: " + GoProgram.KUBECTL.release())
-        .contains("Server Version: v1.36.");
+        .contains("Server Version: v" + GoProgram.versionUnderTest() + ".");
     assertThat(kubectl.ok("cluster-info")).contains("Kubernetes control plane", "is running at");
     assertThat(kubectl.ok("get", "--raw", "/readyz?verbose"))
         .contains("[+]ping ok\n")

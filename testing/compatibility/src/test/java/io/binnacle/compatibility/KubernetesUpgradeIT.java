@@ -27,7 +27,7 @@ class KubernetesUpgradeIT {
   @TempDir Path folder;
 
   @Test
-  void threeServersGoThroughAllVersionsAndBackOneUnderLoad() throws Exception {
+  void threeServersGoThroughAllVersionsAndBackTwoUnderLoad() throws Exception {
     String nodes = UpgradedWorkloads.HOLLOW_NODES;
     try (UpgradedServer a = UpgradedServer.member(folder, "a", nodes, "--init");
         UpgradedServer b = UpgradedServer.member(folder, "b", nodes);
@@ -55,6 +55,11 @@ class KubernetesUpgradeIT {
             .contains("maxUnavailable: 1");
         load.assertNoneLost(a);
 
+        change(b, "upgrade", "1.38");
+        restartAll(servers, "1.38");
+
+        change(a, "rollback", "1.37");
+        restartAll(servers, "1.37");
         change(a, "rollback", "1.36");
         restartAll(servers, "1.36");
         for (UpgradedServer server : servers) {

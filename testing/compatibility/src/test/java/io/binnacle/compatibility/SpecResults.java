@@ -1,6 +1,5 @@
 package io.binnacle.compatibility;
 
-import io.binnacle.testing.TestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ record SpecResults(Path directory) {
 
   /// Returns the results with this name, which outlast a run of the tests.
   static SpecResults named(String name) {
-    String version = TestRun.current().kubernetes().orElse("");
+    String version = GoProgram.versionUnderTest();
     return new SpecResults(
         ModulePaths.GO_PROGRAMS.resolveSibling("specs").resolve(version).resolve(name));
   }

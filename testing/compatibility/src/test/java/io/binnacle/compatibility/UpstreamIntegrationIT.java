@@ -34,7 +34,7 @@ class UpstreamIntegrationIT {
   private static final Set<String> FLAGS_OF_EVERY_TEST =
       Set.of("peer-ca-file", "runtime-config-emulation-forward-compatible");
 
-  private final String version = TestRun.current().kubernetes().orElse("1.36");
+  private final String version = GoProgram.versionUnderTest();
 
   @TempDir Path folder;
 

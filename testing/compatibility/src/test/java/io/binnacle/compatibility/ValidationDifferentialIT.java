@@ -30,7 +30,7 @@ class ValidationDifferentialIT {
   /// These tests have no tables, and would change the coverage from run to run.
   private static final String WITH_RANDOM_OBJECTS = "Fuzz|TestSchemaHasDefaults";
 
-  private final String version = TestRun.current().kubernetes().orElse("1.36");
+  private final String version = GoProgram.versionUnderTest();
   private final Path reports = Checkout.resolve("testing/compatibility/target/validation");
 
   @TempDir Path ours;

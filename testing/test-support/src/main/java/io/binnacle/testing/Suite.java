@@ -1,5 +1,7 @@
 package io.binnacle.testing;
 
+import java.util.Set;
+
 /**
  * JUnit tags for the suites of the long tier, which {@code mvn verify -Plong -Dsuite=NAME} selects.
  * testing/README.md describes each suite.
@@ -41,6 +43,9 @@ public final class Suite {
   public static final String UPSTREAM_COMPONENTS = "upstream-components";
   public static final String VALIDATE_CHARTS = "validate-charts";
   public static final String VALIDATION = "validation";
+
+  static final Set<String> RECORDED_ON_136 =
+      Set.of(E2E, E2E_HOLLOW_NODES, E2E_KUBEMARK, RECORD_E2E, VALIDATION);
 
   private Suite() {}
 }

@@ -40,9 +40,13 @@ public final class TestRun {
     return option("only").orElse(".*");
   }
 
-  /** Returns {@code -Dkubernetes}: the minor version to test, if it is not Binnacle's default. */
+  /**
+   * Returns the minor version to test, if it is not Binnacle's default: {@code -Dkubernetes}, or
+   * else the version from which the suite's expected results were recorded.
+   */
   public Optional<String> kubernetes() {
-    return option("kubernetes");
+    return option("kubernetes")
+        .or(() -> option("suite").filter(Suite.RECORDED_ON_136::contains).map(suite -> "1.36"));
   }
 
   public boolean includes(String name) {

@@ -130,7 +130,8 @@ record MetricEvaluation(
       throw MetricFailure.of(NO_PODS);
     }
     Map<String, Sample> samples =
-        Sample.of(pods, metrics, isCpu ? new CpuWarmUp(settings, now)::isOver : (_, _) -> true);
+        Sample.of(
+            pods, metrics, isCpu ? new CpuWarmUp(settings, now)::isOver : (_, _) -> true, version);
     if (samples.values().stream().noneMatch(Sample.Measured.class::isInstance)) {
       throw MetricFailure.of("did not receive metrics for targeted pods (pods might be unready)");
     }
@@ -183,9 +184,8 @@ record MetricEvaluation(
     Optional<Long> total = target.value().map(PodMetric::milli);
     Optional<Long> share = target.averageValue().map(PodMetric::milli);
     if (target.type().equals("Value") && total.isPresent()) {
-      String description = source.describedObject().kind() + " metric " + source.metric().name();
       return proposeByTotal(
-          "Object", source, objectMetric(source, query), total.get(), description);
+          "Object", source, objectMetric(source, query), total.get(), describeObject(source));
     }
     if (target.type().equals("AverageValue") && share.isPresent()) {
       return proposeByShare("Object", source, objectMetric(source, query), share.get());
@@ -257,6 +257,10 @@ record MetricEvaluation(
     }
   }
 
+  private static String describeObject(ObjectMetricSource source) {
+    return source.describedObject().kind() + " metric " + source.metric().name();
+  }
+
   private static String describeExternal(ObjectMetricSource source) {
     return "external metric %s(%s)".formatted(source.metric().name(), goSelector(source));
   }
@@ -271,7 +275,9 @@ record MetricEvaluation(
     long average = value == Long.MAX_VALUE ? value : Math.ceilDiv(value, Math.max(1, existing));
     return proposal(
         calculation.byShare(value, share, existing),
-        describeExternal(source),
+        type.equals("Object") && VersionChange.HPA_OBJECT_AVERAGE_NAMED.isIn(version)
+            ? describeObject(source)
+            : describeExternal(source),
         type,
         source,
         new MetricValueStatus().withAverageValue(decimal(average)));

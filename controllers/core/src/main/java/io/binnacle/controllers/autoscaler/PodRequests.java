@@ -26,7 +26,14 @@ final class PodRequests {
       throws SpiException {
     Map<String, Long> requests = new HashMap<>();
     for (Pod pod : pods) {
-      boolean isPodLevel = container.isEmpty() && !pod.spec().resources().requests().isEmpty();
+      Map<String, Quantity> ofPod =
+          container.isEmpty() ? pod.spec().resources().requests() : Map.of();
+      boolean isPodLevel =
+          !ofPod.isEmpty() && !VersionChange.HPA_POD_LEVEL_REQUEST_ONLY.isIn(version);
+      if (!isPodLevel && ofPod.containsKey(resource)) {
+        requests.put(pod.name(), PodMetric.milli(ofPod.get(resource)));
+        continue;
+      }
       requests.put(
           pod.name(),
           isPodLevel ? ofPod(pod, resource) : ofContainers(pod, resource, container, version));

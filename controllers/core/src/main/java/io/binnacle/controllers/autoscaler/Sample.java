@@ -1,5 +1,8 @@
 package io.binnacle.controllers.autoscaler;
 
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.kinds.pod.Pods;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.Pod;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +52,11 @@ sealed interface Sample {
   ///
   /// @param isTypical whether a value shows the normal load of a running pod
   static Map<String, Sample> of(
-      List<Pod> pods, Map<String, PodMetric> metrics, BiPredicate<Pod, PodMetric> isTypical) {
+      List<Pod> pods,
+      Map<String, PodMetric> metrics,
+      BiPredicate<Pod, PodMetric> isTypical,
+      KubernetesVersion version) {
+    boolean ignoresSucceeded = VersionChange.HPA_IGNORES_SUCCEEDED_PODS.isIn(version);
     Map<String, Sample> samples = new HashMap<>();
     metrics.forEach(
         (pod, metric) -> samples.put(pod, new Measured(metric.milli(), /* isReplica= */ false)));
@@ -65,7 +72,11 @@ sealed interface Sample {
       samples.put(pod.name(), pod.status().phase().equals("Pending") ? new Starting() : ifRunning);
     }
     pods.stream()
-        .filter(pod -> pod.isBeingDeleted() || pod.status().phase().equals("Failed"))
+        .filter(
+            pod ->
+                pod.isBeingDeleted()
+                    || pod.status().phase().equals("Failed")
+                    || (ignoresSucceeded && Pods.hasEnded(pod)))
         .map(Pod::name)
         .forEach(samples::remove);
     return samples;

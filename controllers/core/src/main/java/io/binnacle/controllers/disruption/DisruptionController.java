@@ -2,6 +2,7 @@ package io.binnacle.controllers.disruption;
 
 import io.binnacle.apimachinery.selector.GoLabelSelector;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.SelectorIndex;
 import io.binnacle.controllers.common.pod.PodsByLabel;
 import io.binnacle.kinds.meta.Selectors;
@@ -12,6 +13,7 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.IntOrString;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Maintains the status of PodDisruptionBudgets, by which the API server decides whether a pod may
 /// be evicted.
@@ -41,10 +44,12 @@ public final class DisruptionController implements TypedController {
   private final SelectorIndex<PodDisruptionBudget> budgetsByLabel;
   private final TypedInformer<Pod> pods;
   private final PodsByLabel podsByLabel;
+  private final KubernetesFeatures features;
   private final WorkloadScales scales;
   private final Clock clock;
 
   public DisruptionController(PluginContext context) {
+    this.features = context.kubernetesFeatures();
     this.budgets = TypedInformer.of(context, PodDisruptionBudget.TYPE);
     this.budgetsByLabel = new SelectorIndex<>(budgets, DisruptionController::selector);
     this.pods = TypedInformer.of(context, Pod.TYPE);
@@ -205,8 +210,8 @@ public final class DisruptionController implements TypedController {
           pod,
           EventType.WARNING,
           "MultiplePodDisruptionBudgets",
-          "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
-              .formatted(pod.namespace(), pod.name(), selecting.getFirst().name()));
+          "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets%s"
+              .formatted(pod.namespace(), pod.name(), describeOverlap(selecting)));
     }
   }
 
@@ -219,5 +224,16 @@ public final class DisruptionController implements TypedController {
           "NotDeleted",
           "Pod was expected by PDB " + budget.key() + " to be deleted but it wasn't");
     }
+  }
+
+  private String describeOverlap(List<ObjectKey> overlapping) {
+    return VersionChange.OVERLAPPING_BUDGETS_LISTED.isIn(features)
+        ? overlapping.stream()
+            .map(ObjectKey::name)
+            .sorted()
+            .collect(
+                Collectors.joining(
+                    "\" \"", " [\"", "\"]. Overlapping PDBs are unsupported for eviction."))
+        : ".  Chose \"" + overlapping.getFirst().name() + "\" arbitrarily.";
   }
 }

@@ -29,7 +29,7 @@ record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revis
             .map(Map.Entry::getValue)
             .filter(this::needsReplacement)
             .toList();
-    long budget = Math.max(0, rules.maxUnavailable() - unavailableCount());
+    long budget = budget(VersionChange.MAX_UNAVAILABLE_ABOVE_PARTITION.isIn(features));
     if (!VersionChange.UNAVAILABLE_PODS_REPLACED.isIn(features)) {
       return outdated.stream().limit(budget).toList();
     }
@@ -40,12 +40,15 @@ record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revis
         .toList();
   }
 
-  /// Counts the missing pods too, and those below the partition.
-  private long unavailableCount() {
-    return rules.replicas()
-        - pods.entrySet().stream()
+  /// Returns how many more pods may become unavailable. Missing pods are unavailable too.
+  private long budget(boolean startsAtPartition) {
+    int counted = Math.max(0, rules.replicas() - (startsAtPartition ? rules.partition() : 0));
+    long available =
+        pods.entrySet().stream()
             .filter(pod -> rules.contains(pod.getKey()) && isAvailable(pod.getValue()))
+            .filter(pod -> !startsAtPartition || !rules.keepsOldTemplate(pod.getKey()))
             .count();
+    return Math.max(0, rules.maxUnavailable(counted) - (counted - available));
   }
 
   /// Returns the last pod with an old template, unless one after it is not available yet.

@@ -3,6 +3,7 @@ package io.binnacle.controllers.statefulset;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.controllers.history.RevisionHistory;
+import io.binnacle.kinds.meta.Conditions;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.apps.v1.StatefulSet;
@@ -17,6 +18,8 @@ import java.util.function.Predicate;
 /// update.
 record PodCounts(
     StatefulSetRules rules, Collection<Pod> pods, KubernetesVersion version, Instant now) {
+
+  private static final String PROGRESSING = "Progressing";
 
   /// Returns the StatefulSet with its new status; the same as before if nothing has changed.
   ///
@@ -43,13 +46,32 @@ record PodCounts(
             .withCurrentRevision(isComplete ? newest : current.name())
             .withUpdateRevision(newest)
             .withCollisionCount(update.collisions());
-    if (status.equals(set.status().withConditions(List.of()))) {
-      return set;
+    if (!status.equals(set.status().withConditions(List.of()))) {
+      set =
+          set.withStatus(
+              VersionChange.STATEFUL_SET_CONDITIONS_KEPT.isIn(version)
+                  ? status.withConditions(set.status().conditions())
+                  : status);
     }
-    return set.withStatus(
-        VersionChange.STATEFUL_SET_CONDITIONS_KEPT.isIn(version)
-            ? status.withConditions(set.status().conditions())
-            : status);
+    return rules.isRecreate() ? withProgress(set, current.name(), newest, isComplete) : set;
+  }
+
+  /// Sets the condition by which the strategy `Recreate` reports its progress.
+  private StatefulSet withProgress(
+      StatefulSet set, String current, String newest, boolean isComplete) {
+    boolean hasOutdated = count(pod -> !PodIdentity.revisionOf(pod).equals(newest)) > 0;
+    boolean isRecreating = !set.isBeingDeleted() && (hasOutdated || !current.equals(newest));
+    if (isComplete && (isRecreating || Conditions.find(set, PROGRESSING).isPresent())) {
+      return Conditions.with(
+          set,
+          Conditions.of(PROGRESSING, false, "RecreateCompleted", "All pods recreated successfully"),
+          now);
+    }
+    String message =
+        hasOutdated ? "Deleting old revision pods" : "Waiting for new-revision pods to be created";
+    return isRecreating
+        ? Conditions.with(set, Conditions.of(PROGRESSING, true, "RecreateInProgress", message), now)
+        : set;
   }
 
   /// Returns a StatefulSet whose status no longer counts some pods of the current revision.

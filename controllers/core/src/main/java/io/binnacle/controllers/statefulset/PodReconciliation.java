@@ -1,5 +1,6 @@
 package io.binnacle.controllers.statefulset;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.ConcurrentCalls;
 import io.binnacle.controllers.history.Revision;
 import io.binnacle.kinds.pod.Pods;
@@ -31,7 +32,10 @@ record PodReconciliation(
 
   /// @return the pods that the rolling update has deleted
   List<Pod> advance(KubernetesFeatures features) throws SpiException, InterruptedException {
-    boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel();
+    if (rules.isRecreate() && deleteAllOutdated()) {
+      return List.of();
+    }
+    boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel(features);
     List<Pod> outdated =
         mayReplace && rules.isRollingUpdate()
             ? new OutdatedPods(rules, pods, update.name(), now).next(features)
@@ -40,6 +44,16 @@ record PodReconciliation(
       control.delete(pod);
     }
     return outdated;
+  }
+
+  /// @return whether any pod still has an old template
+  private boolean deleteAllOutdated() throws SpiException, InterruptedException {
+    List<Pod> outdated =
+        pods.values().stream()
+            .filter(pod -> !PodIdentity.revisionOf(pod).equals(update.name()))
+            .toList();
+    ConcurrentCalls.slowStart(outdated, control::delete).check();
+    return !outdated.isEmpty();
   }
 
   /// Creates pods in ascending order, each after the one before it is available; then deletes
@@ -67,13 +81,25 @@ record PodReconciliation(
     return false;
   }
 
-  private boolean advanceInParallel() throws SpiException, InterruptedException {
+  private boolean advanceInParallel(KubernetesFeatures features)
+      throws SpiException, InterruptedException {
+    boolean deletesFirst = VersionChange.SURPLUS_PODS_DELETED_FIRST.isIn(features);
+    if (deletesFirst) {
+      deleteSurplus();
+    }
     ConcurrentCalls.slowStart(
             ordinalsToEnsure(),
             ordinal -> {
               ensure(ordinal); // The other pods do not wait until it is available.
             })
         .check();
+    if (!deletesFirst) {
+      deleteSurplus();
+    }
+    return true;
+  }
+
+  private void deleteSurplus() throws SpiException, InterruptedException {
     ConcurrentCalls.slowStart(
             surplus(),
             each -> {
@@ -81,7 +107,6 @@ record PodReconciliation(
               control.delete(each.pod());
             })
         .check();
-    return true;
   }
 
   /// Returns the ordinals of the existing pods and of the first missing ones.

@@ -2,7 +2,9 @@ package io.binnacle.controllers.statefulset;
 
 import static io.binnacle.controllers.common.ExpectedFailure.NAMESPACE_TERMINATING;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.ReconcileLimiter.Turn;
 import io.binnacle.controllers.common.workload.ControllerRefManager;
 import io.binnacle.controllers.common.workload.WorkloadController;
@@ -13,6 +15,7 @@ import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.PluginContext;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.controller.ControllerClient.ApiFailure;
+import io.binnacle.spi.controller.EventType;
 import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.controller.Trigger;
 import io.binnacle.spi.model.KubernetesFeatures;
@@ -108,6 +111,15 @@ public final class StatefulSetController extends WorkloadController {
   private Result reconcile(StatefulSet set, TypedClient client)
       throws SpiException, InterruptedException {
     StatefulSetRules rules = new StatefulSetRules(set);
+    if (rules.isRecreate() && !FeatureGate.STATEFUL_SET_RECREATE_STRATEGY.isEnabledIn(features)) {
+      client.recordEvent(
+          set,
+          EventType.WARNING,
+          "UnknownStrategy",
+          "statefulset %s/%s uses Recreate strategy but feature gate StatefulSetRecreateStrategy is disabled"
+              .formatted(set.namespace(), set.name()));
+      return new Result.Done();
+    }
     List<Pod> members = claimPods(set, client);
     Map<Integer, Pod> pods = byOrdinal(set, members);
     List<Revision> revisions = history.claim(set, selectorOf(set), client);
@@ -152,9 +164,15 @@ public final class StatefulSetController extends WorkloadController {
   private List<Pod> claimPods(StatefulSet set, TypedClient client) throws SpiException {
     LabelSelector selector = selectorOf(set);
     return refManager.claim(
-        set,
-        pod -> selector.selects(pod.json()) && PodIdentity.ordinalOf(pod, set).isPresent(),
-        client);
+        set, pod -> selector.selects(pod.json()) && hasMemberName(pod, set), client);
+  }
+
+  private boolean hasMemberName(Pod pod, StatefulSet set) {
+    return PodIdentity.ordinalOf(pod, set).stream()
+        .anyMatch(
+            ordinal ->
+                pod.name().equals(set.name() + "-" + ordinal)
+                    || !VersionChange.ORDINALS_WITHOUT_LEADING_ZEROS.isIn(features));
   }
 
   /// If `db-1` and `db-01` both exist, the ordinal is that of `db-1`.

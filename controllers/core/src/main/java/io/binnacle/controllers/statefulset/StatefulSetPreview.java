@@ -31,7 +31,9 @@ public final class StatefulSetPreview {
 
   /// Returns how many pods keep running during a rollout.
   public int minAvailable() {
-    return rules.isRollingUpdate() ? Math.max(0, rules.replicas() - rules.maxUnavailable()) : 0;
+    return rules.isRollingUpdate()
+        ? Math.max(0, rules.replicas() - rules.maxUnavailable(rules.replicas()))
+        : 0;
   }
 
   public Pod pod(int ordinal) {

@@ -46,15 +46,23 @@ record StatefulSetRules(StatefulSet set) {
     return !set.spec().podManagementPolicy().equals("Parallel");
   }
 
-  /// Whether pods with an old template are replaced; otherwise users delete them (`OnDelete`).
+  /// Whether all pods with an old template must be gone before one with the new template starts.
+  boolean isRecreate() {
+    return set.spec().updateStrategy().type().equals("Recreate");
+  }
+
+  /// Whether pods with an old template are replaced a few at a time.
   boolean isRollingUpdate() {
     return set.spec().updateStrategy().type().equals("RollingUpdate");
   }
 
   /// Whether a pod keeps the old template during a rolling update, since it is below the partition.
   boolean keepsOldTemplate(int ordinal) {
-    return ordinal - firstOrdinal()
-        < set.spec().updateStrategy().rollingUpdate().partition().orElse(0);
+    return ordinal - firstOrdinal() < partition();
+  }
+
+  int partition() {
+    return set.spec().updateStrategy().rollingUpdate().partition().orElse(0);
   }
 
   /// Whether a missing pod is created from the old template. Without `rollingUpdate` there is no
@@ -67,13 +75,13 @@ record StatefulSetRules(StatefulSet set) {
         : keepsOldTemplate(ordinal);
   }
 
-  /// Returns how many pods may be unavailable during a rolling update; at least one.
-  int maxUnavailable() {
+  /// Returns how many of some pods may be unavailable during a rolling update; at least one.
+  int maxUnavailable(int pods) {
     return set.spec()
         .updateStrategy()
         .rollingUpdate()
         .maxUnavailable()
-        .map(limit -> Math.max(1, limit.scaledDown(replicas())))
+        .map(limit -> Math.max(1, limit.scaledDown(pods)))
         .orElse(1);
   }
 

@@ -60,7 +60,9 @@ public final class DeviceTaintEvictionController extends QueueingController {
         new DeviceClaims(
             TypedInformer.of(context, ResourceClaim.TYPE), context.kubernetesFeatures().version());
     this.rules = DeviceTaintRules.of(context);
-    this.taints = new DeviceTaints(TypedInformer.of(context, ResourceSlice.TYPE), rules);
+    this.taints =
+        new DeviceTaints(
+            TypedInformer.of(context, ResourceSlice.TYPE), rules, context.kubernetesFeatures());
     this.clock = context.clock();
     this.ruleStatus = new TaintRuleStatus(pods, claims, taints, clock);
   }

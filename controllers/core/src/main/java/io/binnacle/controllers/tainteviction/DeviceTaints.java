@@ -1,8 +1,10 @@
 package io.binnacle.controllers.tainteviction;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.claim.DeviceTaintRules;
 import io.binnacle.kinds.pod.Taint;
 import io.binnacle.kinds.pod.Toleration;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.client.Indexer;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.resource.v1.Device;
@@ -25,13 +27,16 @@ final class DeviceTaints {
   private final TypedInformer<ResourceSlice> slices;
   private final TypedInformer.Index<ResourceSlice> slicesByPool;
   private final DeviceTaintRules rules;
+  private final boolean allowsAnyEffect;
 
   /// When a pod must be deleted.
   ///
   /// @param rules those whose taints the pod does not tolerate for ever
   record Eviction(Instant due, List<DeviceTaintRule> rules) {}
 
-  DeviceTaints(TypedInformer<ResourceSlice> slices, DeviceTaintRules rules) {
+  DeviceTaints(
+      TypedInformer<ResourceSlice> slices, DeviceTaintRules rules, KubernetesFeatures features) {
+    this.allowsAnyEffect = VersionChange.DRA_EMPTY_EFFECT_TOLERATES.isIn(features);
     this.slices = slices;
     this.slicesByPool = slices.index(POOL);
     this.rules = rules;
@@ -86,16 +91,19 @@ final class DeviceTaints {
   }
 
   /// Returns when a rule evicts the users of a device, provided that its effect is `NoExecute`.
-  static Optional<Instant> evictionBy(DeviceTaintRule rule, DeviceRequestAllocationResult device) {
+  Optional<Instant> evictionBy(DeviceTaintRule rule, DeviceRequestAllocationResult device) {
     return DeviceClaims.selects(rule, device)
         ? evictionOf(rule.spec().taint().withEffect(Taint.NO_EXECUTE), tolerations(device))
         : Optional.empty();
   }
 
-  private static List<Toleration> tolerations(DeviceRequestAllocationResult allocated) {
+  private List<Toleration> tolerations(DeviceRequestAllocationResult allocated) {
     return allocated.tolerations().stream()
         .map(toleration -> Toleration.parse(toleration.json()))
-        .filter(toleration -> toleration.effect().equals(Taint.NO_EXECUTE))
+        .filter(
+            toleration ->
+                toleration.effect().equals(Taint.NO_EXECUTE)
+                    || (allowsAnyEffect && toleration.effect().isEmpty()))
         .toList();
   }
 

@@ -131,7 +131,7 @@ final class TaintRuleStatus {
         .filter(
             pod ->
                 claims.devicesOf(pod).stream()
-                    .anyMatch(device -> DeviceTaints.evictionBy(rule, device).isPresent()))
+                    .anyMatch(device -> taints.evictionBy(rule, device).isPresent()))
         .toList();
   }
 

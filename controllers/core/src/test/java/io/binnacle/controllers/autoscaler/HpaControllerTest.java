@@ -208,16 +208,12 @@ class HpaControllerTest {
   }
 
   @Test
-  void evaluatesANewOrChangedAutoscalerOnlyInTheNextRound() {
+  void evaluatesANewOrChangedAutoscalerAtOnce() {
     createDeployment(cluster, "slow", 20);
     createAutoscaler("slow", "");
-    assertThat(replicas("slow")).contains(20L);
-    cluster.advance(SYNC_PERIOD);
     assertThat(replicas("slow")).contains(10L);
 
     cluster.patch(AUTOSCALERS, "slow", "", "spec: {maxReplicas: 5}");
-    assertThat(replicas("slow")).contains(10L);
-    cluster.advance(SYNC_PERIOD);
     assertThat(replicas("slow")).contains(5L);
   }
 

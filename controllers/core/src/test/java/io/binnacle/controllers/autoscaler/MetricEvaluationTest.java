@@ -205,8 +205,8 @@ class MetricEvaluationTest {
       delimiter = '#',
       textBlock =
           """
-          Object   # type: Value, value: 1               # object metric value: unable to get metric none: Queue on ns a/unable to fetch
-          Object   # type: AverageValue, averageValue: 1 # object metric value: failed to get none object metric: unable to get metric none: Queue
+          Object   # type: Value, value: 1               # object metric value: unable to get metric none on Queue ns/a: unable to fetch
+          Object   # type: AverageValue, averageValue: 1 # object metric value: failed to get none object metric: unable to get metric none on Queue
           Object   # type: AverageValue, value: 1        # object metric value: invalid object metric source
           External # type: Value, value: 1               # none external metric value: failed to get external metric none: unable to get external metric ns/none/SELECTOR: unable to fetch
           External # type: Value, averageValue: 1        # none external metric value: failed to get none external metric: unable to get

@@ -71,6 +71,8 @@ class OutdatedPodsTest {
           1.37 | true  | maxUnavailable: 2               | OOOOo | 3 2
           1.37 | true  | maxUnavailable: 1               | ooOO  | 1 0
           1.37 | true  | maxUnavailable: 2               | oOOO  | 0 3
+          1.38 | true  | maxUnavailable: 2, partition: 2 | oOOO  | 3 2
+          1.38 | true  | maxUnavailable: 50%, partition: 2 | OOOO | 3
           1.36 | true  | maxUnavailable: 1               | ooOO  | ''
           1.36 | true  | maxUnavailable: 2               | oOOO  | 3
           1.37 | false | maxUnavailable: 2               | ooOO  | 3

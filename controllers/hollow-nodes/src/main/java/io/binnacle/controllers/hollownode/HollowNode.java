@@ -43,9 +43,11 @@ record HollowNode(
   /// requires.
   private static final List<String> DECLARED_FEATURES =
       List.of(
+          "DRAOptionalNodeOperations",
           "ExtendWebSocketsToKubelet",
           "InPlacePodLevelResourcesVerticalScaling",
           "InPlacePodVerticalScalingInitContainers",
+          "InPlacePodVerticalScalingMemoryBackedVolumes",
           "RestartAllContainersOnContainerExits");
 
   /// The conditions of healthy nodes: type, status, reason, message.

@@ -34,6 +34,14 @@ final class Evictions {
         step.displaced());
   }
 
+  void run(Step.DelayResize step) throws SpiException, InterruptedException {
+    PodInfo pod = step.pod();
+    run(
+        new Preemptor(pod.object(), "pod", pod.node(), pod.schedulerName()),
+        step.victims(),
+        List.of());
+  }
+
   void run(Step.ReportGroup step) throws SpiException, InterruptedException {
     String schedulerName = step.pods().getFirst().queued().pod().schedulerName();
     run(

@@ -152,4 +152,11 @@ final class PodStatusWriter {
         NOT_FOUND,
         CONFLICT);
   }
+
+  void markResizeEvaluated(PodInfo pod, TypedClient client) throws ApiFailure {
+    patch(
+        pod,
+        change(pod, Conditions.of(DeferredResizes.EVALUATED, true, DeferredResizes.REASON, "")),
+        client);
+  }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
@@ -21,6 +22,7 @@ import io.binnacle.controllers.scheduler.queue.SchedulingQueue;
 import io.binnacle.spi.controller.ReconcileQueue;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.ObjectKey;
+import io.binnacle.views.core.v1.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +68,8 @@ final class Scheduler {
   private final SuspendedSteps suspended = new SuspendedSteps();
   private final ClusterUpdates updates;
   private final PodGroupScheduler groups;
+  private final DeferredResizes resizes;
+  private final boolean preemptsForResizes;
 
   /// The steps for the pods of a group that no worker has taken yet.
   private final Deque<Step> decided = new ArrayDeque<>();
@@ -89,12 +93,16 @@ final class Scheduler {
             cluster, random, Parallelism.ofCores(Runtime.getRuntime().availableProcessors()));
     boolean readsWholePods = profiles.values().stream().anyMatch(Profile::readsWholePods);
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
+    PodParser parser = new PodParser(features.version());
+    this.resizes = new DeferredResizes(HashTables.copyOf(profiles), cluster, parser);
+    this.preemptsForResizes =
+        FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION.isEnabledIn(features);
     this.updates =
         new ClusterUpdates(
             HashTables.copyOf(profiles),
             readsWholePods,
             exposesPods,
-            new PodParser(features.version()),
+            parser,
             cluster,
             queue,
             binding,
@@ -115,12 +123,35 @@ final class Scheduler {
     // fill the heap by then.
     if (!hasRoom && !hasWorkers && lock.tryLock()) {
       try {
-        changes.drainTo(updates::apply);
+        changes.drainTo(this::apply);
       } finally {
         lock.unlock();
       }
     }
-    return !hasRoom || waitsForChanges;
+    return !hasRoom || waitsForChanges || defersResize(change);
+  }
+
+  private boolean defersResize(ObjectChange change) {
+    return preemptsForResizes
+        && change.resource().equals(Pod.TYPE.resource())
+        && change.after().map(Pod::of).filter(DeferredResizes::isDeferred).isPresent();
+  }
+
+  private void apply(ObjectChange change) {
+    updates.apply(change);
+    if (preemptsForResizes) {
+      resizes.apply(change);
+    }
+  }
+
+  /// Must be called when the step for a resize has failed.
+  void retryResizesOn(String node) {
+    lock.lock();
+    try {
+      resizes.retryOn(node);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Looks for a node for the waiting pod with the highest priority.
@@ -131,7 +162,7 @@ final class Scheduler {
     lock.lockInterruptibly();
     try {
       while (true) {
-        changes.drainTo(updates::apply);
+        changes.drainTo(this::apply);
         if (!hasResumedGroups) {
           hasResumedGroups = true;
           distribute(groups.resumeInterrupted());
@@ -148,6 +179,10 @@ final class Scheduler {
                 updates::release);
         if (resumed.isPresent()) {
           return resumed.map(this::onCurrentNode);
+        }
+        Optional<Step> resize = resizes.next();
+        if (resize.isPresent()) {
+          return resize;
         }
         Optional<QueuedPod> next = queue.poll(clock.instant());
         if (next.isEmpty()) {
@@ -215,7 +250,7 @@ final class Scheduler {
   }
 
   private void updateWaitsForChanges() {
-    waitsForChanges = queue.hasUnschedulable() || !suspended.isEmpty();
+    waitsForChanges = queue.hasUnschedulable() || !suspended.isEmpty() || !resizes.isEmpty();
   }
 
   private Step schedule(QueuedPod queued) {
@@ -368,6 +403,7 @@ final class Scheduler {
     lock.lockInterruptibly();
     try {
       return queue.hasNext()
+          || resizes.hasNext()
           || !decided.isEmpty()
           || suspended.hasNext(changes.dependencyChanges())
           || (waitsForChanges && !changes.isEmpty());

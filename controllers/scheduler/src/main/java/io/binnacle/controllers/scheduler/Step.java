@@ -68,4 +68,10 @@ sealed interface Step {
 
   /// Report in a group's condition that its pods could not be judged.
   record ReportGroupError(PodGroup group, String message) implements Step {}
+
+  /// Tells the kubelet that a deferred resize needs no more preemption.
+  record FinishResize(PodInfo pod) implements Step {}
+
+  /// Reports why a deferred resize does not fit, and evicts its victims, if it has any.
+  record DelayResize(PodInfo pod, String message, List<PodInfo> victims) implements Step {}
 }

@@ -49,6 +49,9 @@ final class StepExecution {
       case Step.ReportError(QueuedPod queued, String message) ->
           reportFailure(queued, "SchedulerError", message, "");
       case Step.Preempt preempt -> preempt(preempt);
+      case Step.FinishResize(PodInfo pod) ->
+          forResize(pod, () -> statuses.markResizeEvaluated(pod, client));
+      case Step.DelayResize delay -> forResize(delay.pod(), () -> delayResize(delay));
       case Step.EndNomination(QueuedPod queued) -> statuses.nominate(queued.pod(), "", client);
       case Step.SkipDeleted(QueuedPod queued) ->
           client
@@ -195,6 +198,24 @@ final class StepExecution {
     client.untyped().recordEvent(SchedulerEvents.failedScheduling(attempt.pod(), message));
     statuses.markUnscheduled(
         attempt.pod(), reason, message, nominatedNode, () -> scheduler.isRetried(attempt), client);
+  }
+
+  private interface Writes {
+    void run() throws SpiException, InterruptedException;
+  }
+
+  private void forResize(PodInfo pod, Writes writes) throws SpiException, InterruptedException {
+    try {
+      writes.run();
+    } catch (SpiException e) {
+      scheduler.retryResizesOn(pod.node());
+      throw e;
+    }
+  }
+
+  private void delayResize(Step.DelayResize step) throws SpiException, InterruptedException {
+    client.untyped().recordEvent(SchedulerEvents.failedScheduling(step.pod(), step.message()));
+    new Evictions(statuses, client).run(step);
   }
 
   private void preempt(Step.Preempt step) throws SpiException, InterruptedException {

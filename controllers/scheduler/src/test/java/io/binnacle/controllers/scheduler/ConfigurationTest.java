@@ -60,7 +60,7 @@ class ConfigurationTest {
       scheduling.awaitMessage(
           "careful",
           "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match"
-              + " Pod's node affinity/selector. no new claims to deallocate, preemption: 0/3 nodes"
+              + " Pod's node affinity/selector. preemption: 0/3 nodes"
               + " are available: 3 Preemption is not helpful for scheduling.");
       assertThat(scheduling.nodeOf("careful")).isEmpty();
     }

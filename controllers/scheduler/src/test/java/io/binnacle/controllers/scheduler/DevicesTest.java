@@ -282,8 +282,7 @@ class DevicesTest {
       createClaim(cluster, "classless", "true");
       scheduling.createPod("last", "100m", claim("classless"));
       String message =
-          "0/2 nodes are available: request gpu: device class gpu does not exist. no new claims to"
-              + " deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for"
+          "0/2 nodes are available: request gpu: device class gpu does not exist. preemption: 0/2 nodes are available: 2 Preemption is not helpful for"
               + " scheduling.";
       scheduling.awaitMessage("last", message);
 

@@ -117,7 +117,7 @@ class ExtensionsTest {
     scheduling.awaitEvent(
         "first",
         "FailedScheduling",
-        "0/2 nodes are available: 2 no FPGA. no new claims to deallocate, preemption: 0/2 nodes"
+        "0/2 nodes are available: 2 no FPGA. preemption: 0/2 nodes"
             + " are available: 2 No preemption victims found for incoming pod.");
 
     extender.reset();

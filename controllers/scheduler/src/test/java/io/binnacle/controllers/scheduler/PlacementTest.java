@@ -69,7 +69,7 @@ class PlacementTest {
     scheduling.awaitMessage(
         "web-6",
         "0/2 nodes are available: 1 node(s) didn't match pod topology spread constraints, 1 node(s)"
-            + " were unschedulable. no new claims to deallocate, preemption: 0/2 nodes are"
+            + " were unschedulable. preemption: 0/2 nodes are"
             + " available: 1 No preemption victims found for incoming pod, 1 Preemption is not"
             + " helpful for scheduling.");
     cluster.delete(Pod.TYPE.resource(), "web-5", "gracePeriodSeconds: 0");
@@ -97,14 +97,12 @@ class PlacementTest {
     scheduling.createPod("db-3", "100m", apart);
     scheduling.awaitMessage(
         "db-3",
-        "0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules. no new claims to"
-            + " deallocate, preemption: 0/2 nodes are available: 2 No preemption victims found for"
+        "0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules. preemption: 0/2 nodes are available: 2 No preemption victims found for"
             + " incoming pod.");
     scheduling.createPod("db-4", "100m", "");
     scheduling.awaitMessage(
         "db-4",
-        "0/2 nodes are available: 2 node(s) didn't satisfy existing pods anti-affinity rules. no"
-            + " new claims to deallocate, preemption: 0/2 nodes are available: 2 No preemption"
+        "0/2 nodes are available: 2 node(s) didn't satisfy existing pods anti-affinity rules. preemption: 0/2 nodes are available: 2 No preemption"
             + " victims found for incoming pod.");
     String free = scheduling.nodeOf("db-1");
     cluster.delete(Pod.TYPE.resource(), "db-4", "gracePeriodSeconds: 0");
@@ -136,8 +134,7 @@ class PlacementTest {
     scheduling.createPod("client", "100m", near.formatted(ZONE, "server"));
     scheduling.awaitMessage(
         "client",
-        "0/3 nodes are available: 3 node(s) didn't match pod affinity rules. no new claims to"
-            + " deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for"
+        "0/3 nodes are available: 3 node(s) didn't match pod affinity rules. preemption: 0/3 nodes are available: 3 Preemption is not helpful for"
             + " scheduling.");
     scheduling.createPod("server", "100m", "nodeSelector: {kubernetes.io/hostname: b}");
     scheduling.awaitNode("client", "b");
@@ -154,8 +151,7 @@ class PlacementTest {
     scheduling.createPod("second", "100m", port);
     scheduling.awaitMessage(
         "second",
-        "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. no"
-            + " new claims to deallocate, preemption: 0/1 nodes are available: 1 No preemption"
+        "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. preemption: 0/1 nodes are available: 1 No preemption"
             + " victims found for incoming pod.");
     cluster.remains("no node", () -> scheduling.nodeOf("second").isEmpty());
     cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");

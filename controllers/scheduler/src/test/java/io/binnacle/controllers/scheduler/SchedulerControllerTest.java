@@ -26,7 +26,7 @@ class SchedulerControllerTest {
   private static final GroupVersionResource BUDGETS =
       new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
   private static final String NO_CPU =
-      "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1"
+      "0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1"
           + " nodes are available: 1 No preemption victims found for incoming pod.";
 
   @TempDir static Path directory;
@@ -148,8 +148,7 @@ class SchedulerControllerTest {
     scheduling.awaitMessage(
         "picky",
         "0/3 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s)"
-            + " had untolerated taint(s), 1 node(s) were unschedulable. no new claims to"
-            + " deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for"
+            + " had untolerated taint(s), 1 node(s) were unschedulable. preemption: 0/3 nodes are available: 3 Preemption is not helpful for"
             + " scheduling.");
     scheduling.createPod(
         "tolerant",
@@ -208,7 +207,7 @@ class SchedulerControllerTest {
     scheduling.createPod("polite", "1", "priorityClassName: polite");
     scheduling.awaitMessage(
         "polite",
-        "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: not"
+        "0/1 nodes are available: 1 Insufficient cpu. preemption: not"
             + " eligible due to preemptionPolicy=Never.");
     cluster.delete(Pod.TYPE.resource(), "polite", "gracePeriodSeconds: 0");
 

@@ -19,8 +19,7 @@ record SchedulingCluster(TestCluster cluster) {
 
   /// What follows the reasons when preemption cannot help on the only node.
   static final String NOT_HELPFUL =
-      " no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not"
-          + " helpful for scheduling.";
+      " preemption: 0/1 nodes are available: 1 Preemption is not" + " helpful for scheduling.";
 
   /// Deletes all pods, nodes and Events.
   void clear() {

@@ -114,7 +114,7 @@ class VolumesTest {
     // The pod is tried again after its backoff.
     scheduling.awaitMessage(
         "patient",
-        "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1"
+        "0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1"
             + " nodes are available: 1 No preemption victims found for incoming pod.");
     assertThat(nominatedNode("patient")).isEmpty();
   }

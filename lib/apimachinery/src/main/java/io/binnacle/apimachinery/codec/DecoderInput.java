@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /// What the object of a write was decoded from.
 ///
-/// @param body returns the body of a create or an update; no bytes for a patch
+/// @param body returns the request's body; no bytes for server-side apply
 /// @param admissionResult the object after the last patch of a mutating webhook or policy
 public record DecoderInput(Supplier<byte[]> body, Optional<ObjectValue> admissionResult) {
   public static final DecoderInput NONE = of(() -> new byte[0]);

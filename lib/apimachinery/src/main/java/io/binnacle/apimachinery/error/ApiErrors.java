@@ -227,4 +227,9 @@ public final class ApiErrors {
   private static String describe(GroupVersionResource resource, String name) {
     return resource.qualifiedResource() + " " + FieldError.quote(name);
   }
+
+  /// Returns the error for a path that nothing serves.
+  public static ApiException pageNotFound() {
+    return new ApiException(Status.failure(404, "NotFound", "404 page not found"));
+  }
 }

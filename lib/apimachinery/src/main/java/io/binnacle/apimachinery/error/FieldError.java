@@ -28,6 +28,8 @@ public record FieldError(Type type, String path, String body) {
     FORBIDDEN("FieldValueForbidden", "Forbidden"),
     TOO_LONG("FieldValueTooLong", "Too long"),
     TOO_MANY("FieldValueTooMany", "Too many"),
+    TOO_SHORT("FieldValueTooShort", "Too short"),
+    TOO_FEW("FieldValueTooFew", "Too few"),
     INTERNAL("InternalError", "Internal error"),
     TYPE_INVALID("FieldValueTypeInvalid", "Invalid value");
 
@@ -91,6 +93,21 @@ public record FieldError(Type type, String path, String body) {
         Type.TOO_LONG,
         path,
         "may not be more than " + maxLength + (maxLength == 1 ? " byte" : " bytes"));
+  }
+
+  public static FieldError tooShort(String path, long min) {
+    return withoutValue(
+        Type.TOO_SHORT,
+        path,
+        "must be at least " + min + (min == 1 ? " character" : " characters"));
+  }
+
+  public static FieldError tooFew(String path, int actual, long min) {
+    return withValue(
+        Type.TOO_FEW,
+        path,
+        Integer.toString(actual),
+        "must have at least " + min + (min == 1 ? " item" : " items"));
   }
 
   public static FieldError tooMany(String path, int actual, int max) {

@@ -11,6 +11,7 @@ import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.GroupVersionResource;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.KubernetesVersion;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,9 +30,9 @@ public final class KubernetesRelease {
   /// The oldest first.
   public static final List<KubernetesRelease> ALL = readAll();
 
-  /// The version of a cluster that has specified none. It never follows [#LATEST], so that a new
-  /// jar changes nobody's tests.
-  public static final KubernetesRelease DEFAULT = of("1.36");
+  /// The version of a cluster that has specified none. The newest kubectl and kubeadm must support
+  /// it, so it is at most one version behind [#LATEST].
+  public static final KubernetesRelease DEFAULT = of("1.37");
 
   public static final KubernetesRelease LATEST = ALL.getLast();
 
@@ -197,7 +198,14 @@ public final class KubernetesRelease {
   /// Returns whether `--runtime-config` can enable one of the [#resources]. Binnacle lacks the
   /// alpha APIs and coordinated leader election.
   public static boolean isImplemented(GroupVersionResource resource) {
-    return !resource.version().contains("alpha") && !resource.resource().equals("leasecandidates");
+    return !resource.version().contains("alpha")
+        && !resource.resource().matches("leasecandidates|compositepodgroups(/status)?");
+  }
+
+  /// @param majorMinor `1.` and any number of digits
+  public static boolean isNewerThanLatest(String majorMinor) {
+    BigInteger minor = new BigInteger(majorMinor.substring("1.".length()));
+    return minor.compareTo(BigInteger.valueOf(LATEST.version().minor())) > 0;
   }
 
   private static List<KubernetesRelease> readAll() {

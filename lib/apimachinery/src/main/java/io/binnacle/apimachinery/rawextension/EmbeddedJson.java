@@ -63,7 +63,8 @@ public final class EmbeddedJson {
     try {
       for (EmbeddedField field : all) {
         List<String> storedTexts = texts.texts(field.path());
-        fields.add(RawExtensionTexts.of(field, request.format(), request.body(), old, storedTexts));
+        WriteFormat format = request.format().forField(field, request.body());
+        fields.add(RawExtensionTexts.of(field, format, request.body(), old, storedTexts));
       }
     } catch (MalformedException malformed) {
       // Decoding skips a protobuf field that a later one replaces.

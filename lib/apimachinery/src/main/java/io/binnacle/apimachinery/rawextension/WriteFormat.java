@@ -1,7 +1,9 @@
 package io.binnacle.apimachinery.rawextension;
 
+import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.RawJson;
+import io.binnacle.spi.value.ObjectValue;
 import java.util.Locale;
 import java.util.function.Supplier;
 
@@ -15,19 +17,38 @@ public enum WriteFormat {
   PATCHED_JSON,
   /// The object passes through Go maps, which sorts keys and formats numbers.
   UNSTRUCTURED,
+  /// The top-level fields that a patch names are [#UNSTRUCTURED], and the others [#UNCHANGED].
+  PARTLY_UNSTRUCTURED,
   /// The stored texts stay.
   UNCHANGED;
 
   /// @param isInternal whether the client is in this process. Upstream's controllers use protobuf
   /// @param isIdleApply whether the write is an apply that changes at most field managers
-  public static WriteFormat of(String contentType, boolean isInternal, boolean isIdleApply) {
+  /// @param patchesPartly whether a strategic merge patch is [#PARTLY_UNSTRUCTURED]
+  public static WriteFormat of(
+      String contentType, boolean isInternal, boolean isIdleApply, boolean patchesPartly) {
     return switch (contentType.split(";", -1)[0].strip().toLowerCase(Locale.ROOT)) {
       case "application/apply-patch+yaml" -> isIdleApply ? UNCHANGED : UNSTRUCTURED;
-      case "application/yaml", "application/strategic-merge-patch+json" -> UNSTRUCTURED;
+      case "application/yaml" -> UNSTRUCTURED;
+      case "application/strategic-merge-patch+json" ->
+          patchesPartly ? PARTLY_UNSTRUCTURED : UNSTRUCTURED;
       case "application/json-patch+json", "application/merge-patch+json" -> PATCHED_JSON;
       case "application/vnd.kubernetes.protobuf" -> PROTOBUF;
       default -> isInternal ? UNCHANGED : JSON;
     };
+  }
+
+  /// Returns the format in which one field is written.
+  WriteFormat forField(EmbeddedField field, Supplier<byte[]> body) throws MalformedException {
+    if (this != PARTLY_UNSTRUCTURED) {
+      return this;
+    }
+    // A directive applies to the whole object.
+    return JsonReader.read(body.get()) instanceof ObjectValue patch
+            && patch.names().stream()
+                .noneMatch(name -> name.startsWith("$") || field.isWithin(name))
+        ? UNCHANGED
+        : UNSTRUCTURED;
   }
 
   Spellings spellings(EmbeddedField field, Supplier<byte[]> body, Spellings stored)
@@ -36,7 +57,7 @@ public enum WriteFormat {
       case JSON -> Spellings.of(RawJson.inJson(body.get(), field.steps()));
       case PROTOBUF -> Spellings.of(RawJson.inProtobuf(body.get(), field.steps())).echoing(stored);
       case PATCHED_JSON -> stored.compacted();
-      case UNSTRUCTURED -> Spellings.NONE;
+      case UNSTRUCTURED, PARTLY_UNSTRUCTURED -> Spellings.NONE;
       case UNCHANGED -> stored;
     };
   }

@@ -63,6 +63,23 @@ public enum VersionChange {
 
   /// In OpenAPI v3, `DeleteOptions` and `WatchEvent` list only the core group and the document's.
   OPENAPI_V3_LISTS_OWN_GROUP(1, 36),
+  /// Quantities beyond 64 bits are validated by their exact values.
+  EXACT_QUANTITIES(1, 38),
+  /// Declarative validation covers metadata, conditions, tolerations and more immutable fields.
+  DECLARED_METADATA_RULES(1, 38),
+  /// The Status of a deletion, an eviction or a binding has the `resourceVersion` of the write, and
+  /// so has the object from which an update removes the last finalizer.
+  STATUS_HAS_RESOURCE_VERSION(1, 38),
+  /// The response for an unknown path is a Status instead of plain text.
+  JSON_PAGE_NOT_FOUND(1, 38),
+  /// A GET with a malformed `resourceVersion` gets 422 instead of 500.
+  GET_VERSION_INVALID(1, 38),
+  /// The error for a failed precondition has the object's key without `/registry`.
+  RELATIVE_KEY_IN_ERRORS(1, 38),
+  /// The JSON in the keys of `managedFields` has no escapes for HTML.
+  PLAIN_MANAGED_FIELD_KEYS(1, 38),
+  /// A strategic merge patch leaves the embedded JSON of other top-level fields as it is.
+  PARTIAL_STRATEGIC_PATCH(1, 38),
 
   // Custom resources
 
@@ -106,6 +123,8 @@ public enum VersionChange {
 
   /// The error for a failed precondition of a CRD's deletion starts in lowercase.
   CRD_PRECONDITION_LOWERCASE(1, 37),
+  /// A value below `minItems`, `minProperties` or `minLength` has its own type of error.
+  TOO_FEW_AND_TOO_SHORT(1, 38),
 
   // CEL
 
@@ -135,6 +154,10 @@ public enum VersionChange {
 
   /// The operators of a list work on CEL values instead of JSON.
   CEL_TYPED_LIST_OPERATORS(1, 37),
+  /// Cost estimates know that the parts of a URL are no longer than the URL.
+  CEL_URL_PART_LENGTHS(1, 38),
+  /// The error for an undeclared reference lacks `(in container '')`.
+  CEL_OMITS_EMPTY_CONTAINER(1, 38),
 
   // Authentication, authorization and admission
 
@@ -176,6 +199,17 @@ public enum VersionChange {
 
   /// The audit annotation of admission policies lists more than the first failed validation.
   MANY_AUDITED_VALIDATIONS(1, 37),
+  /// A LimitRange concerns only the amounts that a resize or the update of a PVC changes.
+  LIMIT_RANGE_CHECKS_CHANGES(1, 38),
+  /// Containers must specify each resource of a quota that the pod-level resources lack. Before,
+  /// any pod-level resource excuses all.
+  QUOTA_NEEDS_EACH_RESOURCE(1, 38),
+  /// The RuntimeClass plugin treats an empty `overhead` or `runtimeClassName` as absent.
+  EMPTY_OVERHEAD_IS_ABSENT(1, 38),
+  /// The paths in the errors of a PodCertificateRequest's conditions have no dot before the index.
+  POD_CERTIFICATE_CONDITION_PATHS(1, 38),
+  /// An error quotes the `nonResourceAttributes` of an access review with their JSON names.
+  ACCESS_REVIEW_JSON_NAMES(1, 38),
 
   // Pods
 
@@ -252,6 +286,19 @@ public enum VersionChange {
 
   /// An image volume needs its `reference` in templates too.
   TEMPLATE_IMAGE_REQUIRED(1, 37),
+  /// The error about a changed pod also lists what scheduling gates allow.
+  POD_UPDATE_ERROR_NAMES_GATES(1, 38),
+  /// A running container whose status has no `resources` can be resized.
+  RESIZE_IGNORES_STATUS(1, 38),
+  /// If a resize is invalid in another way, its changes of other fields are not reported.
+  RESIZE_REMOVALS_FIRST(1, 38),
+  /// The resources `swap` and `pids`, which alpha features use, have their own errors and no
+  /// defaults.
+  LIMIT_ONLY_RESOURCES(1, 38),
+  /// An ephemeral container cannot take a name that a container status has.
+  CONTAINER_STATUS_RESERVES_NAME(1, 38),
+  /// The warning about the label `node-role.kubernetes.io/master` says since when it is deprecated.
+  MASTER_LABEL_SINCE(1, 38),
 
   // Workloads
 
@@ -314,6 +361,28 @@ public enum VersionChange {
 
   /// A PodDisruptionBudget's new selector loses the label that `v1beta1` reserved.
   PDB_RESERVED_LABEL_DROPPED(1, 37),
+  /// The annotations that name the Workload of a Deployment, ReplicaSet or Job come in pairs, and
+  /// are immutable.
+  DELEGATION_ANNOTATIONS_CHECKED(1, 38),
+  /// A StatefulSet with the policy `Parallel` deletes its surplus pods even if it cannot create
+  /// others.
+  SURPLUS_PODS_DELETED_FIRST(1, 38),
+  /// A StatefulSet's `maxUnavailable` concerns only the pods from its partition on.
+  MAX_UNAVAILABLE_ABOVE_PARTITION(1, 38),
+  /// A pod such as `web-01` does not belong to the StatefulSet `web`.
+  ORDINALS_WITHOUT_LEADING_ZEROS(1, 38),
+  /// The warnings for an update of a ReplicationController describe the new template. Before, they
+  /// describe the stored one.
+  REPLICATION_WARNINGS_OF_NEW_TEMPLATE(1, 38),
+  /// The Event about a pod with several PodDisruptionBudgets lists them all.
+  OVERLAPPING_BUDGETS_LISTED(1, 38),
+  /// An HPA ignores pods that have succeeded, like those that have failed.
+  HPA_IGNORES_SUCCEEDED_PODS(1, 38),
+  /// An HPA takes a pod-level request without the pod's overhead, and the containers' requests if
+  /// there is none for its resource.
+  HPA_POD_LEVEL_REQUEST_ONLY(1, 38),
+  /// The conditions of an HPA do not call an object metric with an average an external one.
+  HPA_OBJECT_AVERAGE_NAMED(1, 38),
 
   // Networking
 
@@ -349,6 +418,8 @@ public enum VersionChange {
 
   /// kube-proxy warns without a `mode`, since its default is going to change.
   KUBE_PROXY_NEEDS_MODE(1, 37),
+  /// An update does not see the stored `internalTrafficPolicy` of an ExternalName Service.
+  TRAFFIC_POLICY_DROPPED_ON_READ(1, 38),
 
   // Storage
 
@@ -378,6 +449,10 @@ public enum VersionChange {
 
   /// Only bound PVCs get the condition `Unused`.
   ONLY_BOUND_PVCS_UNUSED(1, 37),
+  /// The errors of a CSIDriver say `attachRequired` instead of `attachedRequired`.
+  ATTACH_REQUIRED_SPELLED(1, 38),
+  /// A CSIStorageCapacity's empty `storageClassName` is reported as required.
+  CAPACITY_CLASS_REQUIRED(1, 38),
 
   // Dynamic resource allocation
 
@@ -483,6 +558,28 @@ public enum VersionChange {
 
   /// The scheduler does not report that it found no claim to deallocate.
   DRA_SILENT_POST_FILTER(1, 37),
+  /// The names, amounts and number of requested and consumed capacities are validated, and counters
+  /// cannot be negative.
+  DRA_CAPACITY_REQUESTS_CHECKED(1, 38),
+  /// A slice's devices are validated only if any has changed, and then completely. Their node
+  /// selections come last, and a selector needs exactly one term.
+  DRA_DEVICES_CHECKED_TOGETHER(1, 38),
+  /// The numbers in a version attribute have at most 18 digits.
+  DRA_SHORT_VERSION_NUMBERS(1, 38),
+  /// A qualified name with several slashes is invalid. Before, it is not checked.
+  DRA_ONE_SLASH_IN_NAMES(1, 38),
+  /// A DeviceTaintRule with an empty selector causes a warning.
+  DRA_EMPTY_SELECTOR_WARNING(1, 38),
+  /// The disabled gate for binding conditions drops `allocationTimestamp` again.
+  DRA_TIMESTAMP_GATED(1, 38),
+  /// A request for admin access neither needs nor takes free capacity.
+  DRA_ADMIN_ACCESS_NEEDS_NO_CAPACITY(1, 38),
+  /// A request can name a capacity with or without the driver's domain.
+  DRA_QUALIFIED_CAPACITY_NAMES(1, 38),
+  /// Constraints compare versions without their build metadata.
+  DRA_BUILD_METADATA_IGNORED(1, 38),
+  /// A toleration without an effect also prevents the eviction for a device taint.
+  DRA_EMPTY_EFFECT_TOLERATES(1, 38),
 
   // Scheduling
 
@@ -503,6 +600,11 @@ public enum VersionChange {
 
   /// A successful preemption reports the node and the number of victims.
   PREEMPTION_PLACEMENT_MESSAGE(1, 37),
+  /// A topology spread constraint with an empty selector counts all pods of the namespace instead
+  /// of none.
+  EMPTY_SPREAD_SELECTOR_COUNTS(1, 38),
+  /// Preemption respects a PodDisruptionBudget with an empty selector.
+  EMPTY_PDB_SELECTOR_PROTECTS(1, 38),
 
   // Other kinds
 
@@ -543,6 +645,12 @@ public enum VersionChange {
   /// An Event's namespace has no check apart from that of all metadata.
   EVENT_NAMESPACE_UNCHECKED(1, 37),
 
+  /// ClusterTrustBundles and PodCertificateRequests have a `generation`.
+  CERTIFICATE_GENERATIONS(1, 38),
+  /// Changed `podCIDRs` of a Node have one error, and cleared ones another.
+  POD_CIDRS_SET_ONCE(1, 38),
+  /// A changed `value` of a PriorityClass has the standard error of an immutable field.
+  PRIORITY_VALUE_IMMUTABLE_MESSAGE(1, 38),
   /// `metrics.k8s.io` has `v1`.
   METRICS_API_V1(1, 37);
 

@@ -3,11 +3,13 @@ package io.binnacle.cel.plugin;
 import io.binnacle.cel.library.QuantityLibrary;
 import io.binnacle.cel.library.SemverLibrary;
 import io.binnacle.cel.value.CelBool;
+import io.binnacle.cel.value.CelList;
 import io.binnacle.cel.value.CelMap;
 import io.binnacle.cel.value.CelString;
 import io.binnacle.cel.value.CelValue;
 import io.binnacle.cel.value.JsonValues;
 import io.binnacle.spi.value.ObjectValue;
+import io.binnacle.spi.value.TextValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,14 @@ final class DeviceValue {
 
   /// An attribute has one member, named after its type.
   private static CelValue attribute(ObjectValue attribute) {
+    if (attribute.has("versions")) {
+      return CelList.of(
+          attribute.items("versions").stream()
+              .map(
+                  version ->
+                      SemverLibrary.parse(((TextValue) version).text(), /* tolerant= */ false))
+              .toList());
+    }
     return attribute
         .text("version")
         .map(version -> SemverLibrary.parse(version, /* tolerant= */ false))

@@ -151,9 +151,14 @@ final class PodEvaluator implements Evaluator {
   @Override
   public Optional<String> constraintError(Collection<String> limitedResources, ObjectValue pod) {
     PodResources podResources = PodResources.forQuota(pod);
-    if (podResources.hasPodLevelResources()) {
+    if (podResources.hasPodLevelResources()
+        && !VersionChange.QUOTA_NEEDS_EACH_RESOURCE.isIn(version)) {
       return Optional.empty();
     }
+    ResourceList ofPod =
+        resourceUsage(
+            ResourceList.at(pod, "spec", "resources", "requests"),
+            ResourceList.at(pod, "spec", "resources", "limits"));
     SortedMap<String, SortedSet<String>> missing = new TreeMap<>();
     Stream.of("containers", "initContainers")
         .flatMap(list -> pod.objects("spec", list).stream())
@@ -164,7 +169,7 @@ final class PodEvaluator implements Evaluator {
                       ResourceList.at(container, "resources", "requests"),
                       ResourceList.at(container, "resources", "limits"));
               for (String name : limitedResources) {
-                if (REQUIRED.contains(name) && !declared.has(name)) {
+                if (REQUIRED.contains(name) && !declared.has(name) && !ofPod.has(name)) {
                   missing
                       .computeIfAbsent(name, n -> new TreeSet<>())
                       .add(container.text("name").orElse(""));

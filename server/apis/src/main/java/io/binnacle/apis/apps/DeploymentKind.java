@@ -50,7 +50,8 @@ public final class DeploymentKind {
         .gatedFields(
             GatedFields.of(
                 FeatureGate.DEPLOYMENT_REPLICA_SET_TERMINATING_REPLICAS,
-                "status.terminatingReplicas"))
+                "status.terminatingReplicas"),
+            GatedFields.of("WorkloadWithDeployment", "spec.scheduling"))
         .strategy(DeploymentStrategy::new)
         .rules(new DeploymentRules())
         .warnings(

@@ -1,6 +1,7 @@
 package io.binnacle.apis.apps;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.core.podspec.DelegationAnnotationRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
@@ -15,6 +16,7 @@ final class DeploymentRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     checkSpec(object.field("spec"), Optional.empty());
     checkRollback(object);
+    DelegationAnnotationRules.checkPair(object);
   }
 
   @Override
@@ -22,6 +24,7 @@ final class DeploymentRules implements KindRules {
     checkSpec(object.field("spec"), Optional.of(old));
     checkRollback(object);
     object.field("spec", "selector").requireUnchanged(object.other(old).field("spec", "selector"));
+    DelegationAnnotationRules.checkUnchanged(object, old);
   }
 
   /// Upstream converts the annotation to a field that only its first API versions had.
@@ -91,5 +94,6 @@ final class DeploymentRules implements KindRules {
         "collisionCount");
     ReplicaCountRules.checkCounts(status, "updatedReplicas");
     RollingUpdateRules.checkCollisionCount(status, old);
+    DelegationAnnotationRules.checkUnchanged(object, old);
   }
 }

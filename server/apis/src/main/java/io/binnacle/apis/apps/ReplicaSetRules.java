@@ -1,6 +1,7 @@
 package io.binnacle.apis.apps;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apis.core.podspec.DelegationAnnotationRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -12,12 +13,14 @@ final class ReplicaSetRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField object) {
     checkSpec(object.field("spec"), Optional.empty());
+    DelegationAnnotationRules.checkPair(object);
   }
 
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     checkSpec(object.field("spec"), Optional.of(old));
     object.field("spec", "selector").requireUnchanged(object.other(old).field("spec", "selector"));
+    DelegationAnnotationRules.checkUnchanged(object, old);
   }
 
   private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {
@@ -40,5 +43,6 @@ final class ReplicaSetRules implements KindRules {
         "observedGeneration",
         "terminatingReplicas");
     ReplicaCountRules.checkCounts(status, "fullyLabeledReplicas");
+    DelegationAnnotationRules.checkUnchanged(object, old);
   }
 }

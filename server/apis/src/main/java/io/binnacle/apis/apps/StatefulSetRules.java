@@ -1,6 +1,7 @@
 package io.binnacle.apis.apps;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
@@ -8,6 +9,7 @@ import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
 import io.binnacle.apis.core.podspec.ReplicaCountRules;
 import io.binnacle.apis.core.volume.PersistentVolumeClaimRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -85,7 +87,11 @@ final class StatefulSetRules implements KindRules {
     if (management.requireNonEmpty() && !management.isOneOf("OrderedReady", "Parallel")) {
       management.reportInvalidEnum("must be 'OrderedReady' or 'Parallel'");
     }
-    checkStrategy(spec.field("updateStrategy"));
+    checkStrategy(
+        spec.field("updateStrategy"),
+        spec.isEnabled(FeatureGate.STATEFUL_SET_RECREATE_STRATEGY)
+            || old.filter(set -> set.hasTextAt("Recreate", "spec", "updateStrategy", "type"))
+                .isPresent());
     ValidatedField retention = spec.field("persistentVolumeClaimRetentionPolicy");
     if (retention.isPresent()) {
       retention.field("whenDeleted").requireOneOf(List.of("Retain", "Delete"));
@@ -167,9 +173,10 @@ final class StatefulSetRules implements KindRules {
     return template.has("spec") ? template.with("spec", pod) : template;
   }
 
-  private static void checkStrategy(ValidatedField strategy) {
+  private static void checkStrategy(ValidatedField strategy, boolean allowsRecreate) {
     ValidatedField rolling = strategy.field("rollingUpdate");
-    switch (strategy.field("type").text()) {
+    String type = strategy.field("type").text();
+    switch (allowsRecreate && type.equals("Recreate") ? "OnDelete" : type) {
       case "" -> strategy.reportRequired();
       case "OnDelete" -> {
         if (rolling.isPresent()) {
@@ -191,7 +198,9 @@ final class StatefulSetRules implements KindRules {
       }
       default ->
           strategy.reportInvalid(
-              "must be 'RollingUpdate' or 'OnDelete'",
+              allowsRecreate
+                  ? "must be 'RollingUpdate', 'OnDelete', or 'Recreate'"
+                  : "must be 'RollingUpdate' or 'OnDelete'",
               GoStruct.STATEFUL_SET_UPDATE_STRATEGY.toJson(strategy));
     }
   }
@@ -219,5 +228,15 @@ final class StatefulSetRules implements KindRules {
     ReplicaCountRules.checkAtMost(
         status, "readyReplicas", "status.readyReplicas", "availableReplicas");
     RollingUpdateRules.checkCollisionCount(status, old);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      DeclarativeValidation.requireImmutable(object, old, "spec", "selector");
+      for (String field : List.of("volumeClaimTemplates", "serviceName", "podManagementPolicy")) {
+        DeclarativeValidation.checkImmutable(object, old, "spec", field);
+      }
+    }
   }
 }

@@ -53,6 +53,13 @@ public final class HpaRules implements KindRules {
 
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      for (String member : List.of("kind", "name")) {
+        if (DeclarativeValidation.isNewOrChanged(object, old, "spec", "scaleTargetRef", member)) {
+          object.field("spec", "scaleTargetRef", member).requireNonEmpty();
+        }
+      }
+    }
     DeclarativeValidation.requireAtLeast(
         object.field("spec", "minReplicas"), lowestMinReplicas(object, old));
     ValidatedField maximum = object.field("spec", "maxReplicas");

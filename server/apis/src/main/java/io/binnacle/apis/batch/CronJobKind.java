@@ -30,7 +30,10 @@ public final class CronJobKind {
             constant("batch.v1.CronJobSpec", "successfulJobsHistoryLimit", 3),
             constant("batch.v1.CronJobSpec", "failedJobsHistoryLimit", 1))
         .gatedFields(GatedPodFields.at("spec.jobTemplate.spec.template.spec"))
-        .gatedFields(GatedFields.of("WorkloadWithJob", "spec.jobTemplate.spec.scheduling"))
+        .gatedFields(
+            GatedFields.of("WorkloadWithJob", "spec.jobTemplate.spec.scheduling"),
+            GatedFields.of(
+                "PodFailurePolicyName", "spec.jobTemplate.spec.podFailurePolicy.rules.*.name"))
         .metadataChecks("status")
         .rules(new CronJobRules())
         .warnings(

@@ -3,6 +3,8 @@ package io.binnacle.apis.batch;
 import io.binnacle.apimachinery.cron.Schedule;
 import io.binnacle.apimachinery.cron.TimeZones;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.core.podspec.DelegationAnnotationRules;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.text.ParseException;
@@ -31,6 +33,9 @@ final class CronJobRules implements KindRules {
   @Override
   public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
     object.field("spec", "schedule").requireNonEmpty();
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      JobSpecRules.checkDeclared(object, old, "spec", "jobTemplate", "spec");
+    }
   }
 
   private static void checkSpec(ValidatedField spec, Optional<ObjectValue> old) {
@@ -49,6 +54,10 @@ final class CronJobRules implements KindRules {
     spec.field("concurrencyPolicy").checkRequiredEnum(List.of("Allow", "Forbid", "Replace"));
     ValidatedField job = spec.field("jobTemplate", "spec");
     JobSpecRules.check(job, old.flatMap(o -> o.object("spec", "jobTemplate", "spec", "template")));
+    if (!old.flatMap(o -> o.at("spec", "jobTemplate", "metadata", "annotations"))
+        .equals(spec.field("jobTemplate", "metadata", "annotations").value())) {
+      DelegationAnnotationRules.checkPair(spec.field("jobTemplate"));
+    }
     if (job.field("selector").isPresent()) {
       job.field("selector").reportInvalid("`selector` will be auto-generated");
     }

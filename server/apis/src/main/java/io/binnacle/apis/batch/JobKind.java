@@ -48,7 +48,9 @@ public final class JobKind {
             constant("batch.v1.PodFailurePolicyOnPodConditionsPattern", "status", "True"),
             computed("batch.v1.Job", JobKind::withJobDefaults))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
-        .gatedFields(GatedFields.of("WorkloadWithJob", "spec.scheduling"))
+        .gatedFields(
+            GatedFields.of("WorkloadWithJob", "spec.scheduling"),
+            GatedFields.of("PodFailurePolicyName", "spec.podFailurePolicy.rules.*.name"))
         .when(
             !VersionChange.SINGLE_JOB_VALIDATION.isIn(features),
             job -> job.metadataChecks("", AS_NEW, AS_CHANGED))

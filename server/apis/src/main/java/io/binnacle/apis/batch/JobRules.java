@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.core.podspec.DelegationAnnotationRules;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -15,6 +16,7 @@ import java.util.Optional;
 
 /// Validates Jobs, as `ValidateJob` and `ValidateJobUpdate` do.
 final class JobRules implements KindRules {
+  private static final String PARENT_GROUP = "scheduling.k8s.io/parent-compositepodgroup";
   private static final String PREFIX = "batch.kubernetes.io/";
   private static final String[] GENERATED_LABELS = {
     "controller-uid", "job-name", PREFIX + "controller-uid", PREFIX + "job-name"
@@ -23,6 +25,7 @@ final class JobRules implements KindRules {
   @Override
   public void validateCreate(ValidatedField job) {
     checkJob(job, Optional.empty(), /* requirePrefixedLabels= */ true);
+    DelegationAnnotationRules.checkPair(job);
   }
 
   private static void checkJob(
@@ -97,6 +100,7 @@ final class JobRules implements KindRules {
     if (job.has(VersionChange.SINGLE_JOB_VALIDATION)) {
       checkChange(job, oldJob);
       checkHostnames(job);
+      DelegationAnnotationRules.checkUnchanged(job, old, PARENT_GROUP);
       return;
     }
     boolean requirePrefixedLabels =
@@ -183,5 +187,13 @@ final class JobRules implements KindRules {
   @Override
   public void validateStatusUpdate(ValidatedField job, ObjectValue old) {
     JobStatusRules.check(job, job.other(old));
+    DelegationAnnotationRules.checkUnchanged(job, old, PARENT_GROUP);
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      JobSpecRules.checkDeclared(object, old, "spec");
+    }
   }
 }

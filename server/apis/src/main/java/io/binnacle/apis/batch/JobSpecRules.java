@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.Formats;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apis.core.podspec.PodTemplateRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -124,5 +125,14 @@ final class JobSpecRules {
   /// Reports an error on a field without printing its value.
   static void reportInvalidWithoutValue(ValidatedField field, String detail) {
     field.report(new FieldError(FieldError.Type.INVALID, field.path(), "Invalid value: " + detail));
+  }
+
+  /// Applies the declared rules to the specification at a path.
+  static void checkDeclared(ValidatedField object, Optional<ObjectValue> old, String... path) {
+    ValidatedField spec = object.field(path);
+    if (spec.field("maxFailedIndexes").isPresent()
+        && DeclarativeValidation.isNewOrChanged(object, old, path)) {
+      spec.field("backoffLimitPerIndex").requirePresent("must be set when maxFailedIndexes is set");
+    }
   }
 }

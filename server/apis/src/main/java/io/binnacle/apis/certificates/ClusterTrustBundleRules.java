@@ -3,6 +3,8 @@ package io.binnacle.apis.certificates;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.SignerNameRules;
 import io.binnacle.spi.value.Bytes;
@@ -97,6 +99,13 @@ final class ClusterTrustBundleRules implements KindRules {
           : Optional.of("does not have the CA bit set");
     } catch (CertificateParsingException malformed) {
       return Optional.of("does not parse as X.509");
+    }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      DeclarativeValidation.checkImmutable(object, old, "spec", "signerName");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.binnacle.apis.certificates;
 import static io.binnacle.apimachinery.table.PrintedObject.row;
 
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.defaults.TypeDefault;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
@@ -18,13 +19,17 @@ public final class PodCertificateRequestKind {
   private PodCertificateRequestKind() {}
 
   public static KindBuilder definition(KubernetesFeatures features) {
+    KindTraits plain =
+        KindTraits.plain()
+            .withStatus(KindTraits.StatusRule.SEPARATE, KindTraits.StatusMetadata.VERSION_ONLY)
+            .withResourceVersionRequired();
     return KindDefinition.namespaced(
             "certificates.k8s.io/v1", "PodCertificateRequest", "podcertificaterequests")
         .statusSubresource()
         .traits(
-            KindTraits.plain()
-                .withStatus(KindTraits.StatusRule.SEPARATE, KindTraits.StatusMetadata.VERSION_ONLY)
-                .withResourceVersionRequired())
+            VersionChange.CERTIFICATE_GENERATIONS.isIn(features)
+                ? plain.withGeneration("spec")
+                : plain)
         .strategyWithLookups(
             (traits, cluster) -> new PodCertificateRequestStrategy(traits, cluster, features))
         .defaults(

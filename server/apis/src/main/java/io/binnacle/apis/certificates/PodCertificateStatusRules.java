@@ -4,6 +4,7 @@ import static io.binnacle.apis.certificates.PodCertificateRequestRules.reportWit
 
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.DeepEquality;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.ConditionRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.time.Instant;
@@ -65,7 +66,14 @@ final class PodCertificateStatusRules {
     List<ValidatedField> items = conditions.items();
     for (int i = 0; i < items.size(); i++) {
       // Upstream's paths have a dot before the index here.
-      ValidatedField condition = items.get(i).withPath(conditions.path() + ".[" + i + "]");
+      ValidatedField condition =
+          items
+              .get(i)
+              .withPath(
+                  conditions.path()
+                      + (conditions.has(VersionChange.POD_CERTIFICATE_CONDITION_PATHS) ? "[" : ".[")
+                      + i
+                      + "]");
       ValidatedField type = condition.field("type");
       type.requireOneOfStrings(OUTCOMES);
       if (OUTCOMES.contains(type.text())) {

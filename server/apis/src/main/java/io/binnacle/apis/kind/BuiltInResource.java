@@ -233,7 +233,10 @@ public final class BuiltInResource implements ServedResource {
 
   @Override
   public List<FieldError> validateNameAfterOtherRules(ObjectValue object) {
-    return kind.metadata().checkLast(object);
+    List<FieldError> errors = kind.metadata().checkLast(object);
+    return errors.isEmpty()
+        ? errors
+        : kind.withDeclaredErrors(errors, mapped(object), Optional.empty());
   }
 
   @Override

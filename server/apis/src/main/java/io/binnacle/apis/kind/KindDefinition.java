@@ -1,16 +1,17 @@
 package io.binnacle.apis.kind;
 
 import io.binnacle.apimachinery.apply.ResetFields;
+import io.binnacle.apimachinery.error.DeclaredErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.metadata.SharedDeclaredRules;
 import io.binnacle.apimachinery.table.TablePrinter;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.conversion.Conversion;
 import io.binnacle.apis.conversion.FieldMapping;
 import io.binnacle.apis.defaults.TypeDefault;
-import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.warning.KindWarnings;
 import io.binnacle.kernel.catalog.StorageConversion;
@@ -149,13 +150,20 @@ public record KindDefinition(
       return errors;
     }
     List<FieldError> declared = new ArrayList<>();
-    rules.validateDeclared(ValidatedField.root(object, declared).in(features), old);
     // These two groups have servers of their own upstream, which keep repeated errors.
-    boolean keepsRepeats =
+    boolean hasOwnServer =
         Set.of("apiextensions.k8s.io", "apiregistration.k8s.io")
             .contains(resource.address().group());
-    return DeclarativeValidation.merge(
-        keepsRepeats ? errors : errors.stream().distinct().toList(),
+    boolean hasSharedRules = VersionChange.DECLARED_METADATA_RULES.isIn(features) && !hasOwnServer;
+    if (hasSharedRules) {
+      declared.addAll(SharedDeclaredRules.ofMetadata(errors));
+    }
+    rules.validateDeclared(ValidatedField.root(object, declared).in(features), old);
+    if (hasSharedRules) {
+      declared.addAll(SharedDeclaredRules.ofContent(errors));
+    }
+    return DeclaredErrors.merge(
+        hasOwnServer ? errors : errors.stream().distinct().toList(),
         declared,
         path -> FieldMapping.of(conversion).map(known -> known.servedPath(path)).orElse(path));
   }

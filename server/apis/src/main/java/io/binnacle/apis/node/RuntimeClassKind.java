@@ -29,7 +29,7 @@ public final class RuntimeClassKind {
   private static void checkRuntimeClass(ValidatedField object, WarningList warnings) {
     ValidatedField selector = object.field("scheduling", "nodeSelector");
     for (String label : selector.keys()) {
-      NodeLabelWarnings.deprecation(label)
+      NodeLabelWarnings.deprecation(label, selector.features())
           .ifPresent(why -> warnings.add(selector.path() + ": " + why));
     }
   }

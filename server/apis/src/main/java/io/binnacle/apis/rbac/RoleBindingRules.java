@@ -3,6 +3,7 @@ package io.binnacle.apis.rbac;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
@@ -48,6 +49,8 @@ record RoleBindingRules(boolean namespaced) implements KindRules {
     // Upstream stops at a changed `roleRef`.
     if (old.isEmpty() || old.get().at("roleRef").equals(object.field("roleRef").value())) {
       object.field("roleRef", "name").requireNonEmpty();
+    } else if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      DeclarativeValidation.checkImmutable(object, old, "roleRef");
     }
   }
 

@@ -3,6 +3,7 @@ package io.binnacle.apis.resource;
 import static io.binnacle.apis.resource.DeviceRules.quantity;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.Quantity;
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// Validates the `requestPolicy` of a device's capacity.
 final class CapacityPolicyRules {
   private static final int MAX_VALUES = 10;
+  private static final List<String> RANGE_FIELDS = List.of("default", "min", "max", "step");
 
   private CapacityPolicyRules() {}
 
@@ -58,10 +60,7 @@ final class CapacityPolicyRules {
             value.reportInvalid("option is larger than capacity value: " + capacity);
           }
         },
-        // Upstream compares the values as integers, rounded up.
-        value ->
-            FieldError.quote(
-                quantityOrZero(value).amount().setScale(0, RoundingMode.CEILING).toPlainString()));
+        value -> FieldError.quote(comparedText(value)));
     // Upstream does not look for the default value in a list that is too long.
     if (values.size() > MAX_VALUES
         || items.stream().noneMatch(value -> quantityOrZero(value).compareTo(defaultValue) == 0)) {
@@ -69,6 +68,14 @@ final class CapacityPolicyRules {
           "default value is not valid according to the requestPolicy",
           FieldError.quote(defaultValue.toString()));
     }
+  }
+
+  /// Without fractional capacities, upstream compares the values as integers, rounded up.
+  private static String comparedText(ValidatedField value) {
+    BigDecimal amount = quantityOrZero(value).amount();
+    return value.isEnabled(FeatureGate.DRA_FRACTIONAL_CAPACITY_RANGE)
+        ? Quantity.parse(amount.toPlainString()).orElseThrow().canonical()
+        : amount.setScale(0, RoundingMode.CEILING).toPlainString();
   }
 
   private static Quantity quantityOrZero(ValidatedField value) {
@@ -101,13 +108,36 @@ final class CapacityPolicyRules {
           max.get(),
           "default is more than max: ");
     }
-    if (range.field("step").isPresent()) {
-      checkStep(range, defaultValue, min.get(), capacity);
+    ValidatedField withDefault = range.withField("default", Value.of(defaultValue.toString()));
+    boolean isFractional =
+        range.isEnabled(FeatureGate.DRA_FRACTIONAL_CAPACITY_RANGE)
+            && RANGE_FIELDS.stream()
+                .anyMatch(
+                    member ->
+                        quantityOrZero(withDefault.field(member))
+                                .amount()
+                                .stripTrailingZeros()
+                                .scale()
+                            > 0);
+    if ((!isFractional || requireThousandths(withDefault)) && range.field("step").isPresent()) {
+      checkStep(withDefault, min.get(), capacity, isFractional);
     }
   }
 
+  private static boolean requireThousandths(ValidatedField range) {
+    boolean valid = true;
+    for (String member : RANGE_FIELDS) {
+      BigDecimal milli = quantityOrZero(range.field(member)).amount().movePointRight(3);
+      if (milli.compareTo(BigDecimal.valueOf(milli.longValue())) != 0) {
+        range.field(member).reportInvalid("value cannot be represented as a milli value");
+        valid = false;
+      }
+    }
+    return valid;
+  }
+
   private static void checkStep(
-      ValidatedField range, Quantity defaultValue, Quantity min, Quantity capacity) {
+      ValidatedField range, Quantity min, Quantity capacity, boolean isFractional) {
     boolean checksRange = range.has(VersionChange.DRA_STEP_RANGE_CHECKED);
     ValidatedField step = range.field("step");
     Quantity size = quantityOrZero(step);
@@ -119,19 +149,20 @@ final class CapacityPolicyRules {
     if (next.compareTo(capacity) > 0) {
       step.reportInvalid("one step " + next + " is larger than capacity value: " + capacity);
     }
-    if (checksRange
-        && !requireIntegerRange(range.withField("default", Value.of(defaultValue.toString())))) {
+    if (checksRange && !isFractional && !requireIntegerRange(range)) {
       return;
     }
-    checkMultiple(step, defaultValue, min, size);
-    quantity(range.field("max")).ifPresent(max -> checkMultiple(step, max, min, size));
+    for (String member : List.of("default", "max")) {
+      quantity(range.field(member))
+          .ifPresent(value -> checkMultiple(step, value, min, isFractional ? 3 : 0));
+    }
   }
 
   /// Checks that the quantities of a range are from 0 to the largest `long`, and returns whether
   /// they are.
   private static boolean requireIntegerRange(ValidatedField range) {
     boolean valid = true;
-    for (String member : List.of("default", "min", "max", "step")) {
+    for (String member : RANGE_FIELDS) {
       BigDecimal amount = quantityOrZero(range.field(member)).amount();
       if (amount.signum() < 0) {
         range.field(member).reportInvalid("must be greater than or equal to 0");
@@ -151,17 +182,19 @@ final class CapacityPolicyRules {
     }
   }
 
+  /// @param digits how many digits after the point count
   private static void checkMultiple(
-      ValidatedField reported, Quantity value, Quantity min, Quantity step) {
-    long size = integerValue(step);
-    if (size != 0 && (integerValue(value) - integerValue(min)) % size != 0) {
+      ValidatedField reported, Quantity value, Quantity min, int digits) {
+    Quantity step = quantityOrZero(reported);
+    long size = units(step, digits);
+    if (size != 0 && (units(value, digits) - units(min, digits)) % size != 0) {
       reported.reportInvalid(
           "value is not a multiple of a given step (" + step + ") from (" + min + ")",
           FieldError.quote(value.toString()));
     }
   }
 
-  private static long integerValue(Quantity quantity) {
-    return quantity.amount().setScale(0, RoundingMode.CEILING).longValue();
+  private static long units(Quantity quantity, int digits) {
+    return quantity.amount().movePointRight(digits).setScale(0, RoundingMode.CEILING).longValue();
   }
 }

@@ -24,7 +24,9 @@ public final class DeviceClassKind {
             VersionChange.DECLARED_NAME_RULES.isIn(features),
             kind -> kind.nameRule(ObjectNameRule.DECLARED_SUBDOMAIN))
         .metadataChecks("", AS_NEW, AS_CHANGED)
-        .gatedFields(GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "spec.extendedResourceName"))
+        .gatedFields(
+            GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "spec.extendedResourceName"),
+            GatedFields.of("DRAExtendedResourceCapacity", "spec.extendedResourceRequest"))
         .embeddedJson("spec.config.opaque.parameters")
         .rules(new DeviceClassRules())
         .table(DeviceClassKind.class, o -> row(o.name(), o.age()));

@@ -17,7 +17,9 @@ import static io.binnacle.apis.validation.DeclarativeValidation.isNewOrChanged;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.DeclarativeValidation;
+import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,10 @@ final class DeviceDeclarativeValidation {
 
   private static final List<String> ATTRIBUTE_VALUES =
       List.of("int", "bool", "string", "version", "ints", "bools", "strings", "versions");
+
+  private static final List<String> NODE_OPERATIONS =
+      List.of("*", "NodePrepareResources", "NodeUnprepareResources");
+  private static final int MAX_CAPACITIES = 32;
 
   private DeviceDeclarativeValidation() {}
 
@@ -78,9 +84,41 @@ final class DeviceDeclarativeValidation {
     if (isNewOrChanged(object, old, "spec", "sharedCounters")) {
       checkCounterSets(spec.field("sharedCounters"), DeviceCounterRules.MAX_SETS, "name");
     }
+    if (isNewOrChanged(object, old, "spec", "skipNodeOperations")) {
+      checkSkippedOperations(spec);
+    }
+  }
+
+  private static void checkSkippedOperations(ValidatedField owner) {
+    checkUniqueList(
+        owner.field("skipNodeOperations"),
+        Integer.MAX_VALUE,
+        ValidatedField::text,
+        operation -> operation.requireOneOf(NODE_OPERATIONS));
+  }
+
+  private static void checkCapacities(ValidatedField amounts) {
+    if (!amounts.has(VersionChange.DRA_CAPACITY_REQUESTS_CHECKED)) {
+      return;
+    }
+    if (amounts.size() > MAX_CAPACITIES) {
+      amounts.reportTooMany(MAX_CAPACITIES);
+    } else {
+      amounts.keys().forEach(name -> ResourceRules.checkNotNegative(amounts.entry(name)));
+    }
   }
 
   static void checkTaintRule(ValidatedField object, Optional<ObjectValue> old) {
+    ValidatedField selector = object.field("spec", "deviceSelector");
+    if (selector.field("all").isPresent()
+        && isNewOrChanged(object, old, "spec", "deviceSelector")) {
+      for (String member : List.of("driver", "pool", "device")) {
+        selector.field(member).forbidIfPresent("may not be set when all is set");
+      }
+      if (!selector.field("all").isTrue()) {
+        selector.field("all").reportInvalid("must not be equal to false");
+      }
+    }
     if (isNewOrChanged(object, old, "spec", "taint", "effect")) {
       object.field("spec", "taint", "effect").checkRequiredEnum(EFFECTS);
     }
@@ -126,6 +164,7 @@ final class DeviceDeclarativeValidation {
     request.field("selectors").requireMaxSize(MAX_SELECTORS);
     request.field("allocationMode").checkEnumIfPresent(List.of("All", "ExactCount"));
     checkTolerations(request);
+    checkCapacities(request.field("capacity", "requests"));
   }
 
   private static void checkTolerations(ValidatedField owner) {
@@ -161,6 +200,8 @@ final class DeviceDeclarativeValidation {
           checkTolerations(result);
           checkBindingConditions(result);
           result.field("shareID").checkIfPresent(DeviceFormats::uuid);
+          checkCapacities(result.field("consumedCapacity"));
+          checkSkippedOperations(result);
         });
     checkList(
         devices.field("config"),
@@ -187,7 +228,14 @@ final class DeviceDeclarativeValidation {
     attributes
         .keys()
         .forEach(
-            name -> DeclarativeValidation.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES));
+            name -> {
+              DeclarativeValidation.checkUnion(attributes.entry(name), ATTRIBUTE_VALUES);
+              attributes
+                  .entry(name)
+                  .field("strings")
+                  .items()
+                  .forEach(text -> text.requireMaxBytes(DeviceRules.MAX_VALUE_BYTES));
+            });
     checkCounterSets(
         device.field("consumesCounters"), DeviceCounterRules.MAX_CONSUMPTIONS, "counterSet");
     device.field("taints").items().forEach(t -> t.field("effect").checkRequiredEnum(EFFECTS));
@@ -206,6 +254,13 @@ final class DeviceDeclarativeValidation {
           counters.requireNonEmpty();
           for (String name : counters.keys()) {
             counters.checkText(name, NameRules::declaredLabel);
+          }
+          if (set.has(VersionChange.DRA_CAPACITY_REQUESTS_CHECKED)) {
+            for (String name : counters.keys()) {
+              // Only a consumption can lack a value.
+              DeclarativeValidation.checkUnion(counters.entry(name), List.of("value", "valueFrom"));
+              ResourceRules.checkNotNegative(counters.entry(name).field("value"));
+            }
           }
         });
   }

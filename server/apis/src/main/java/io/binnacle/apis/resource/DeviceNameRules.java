@@ -7,6 +7,7 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.volume.CsiDriverNameRules;
 import io.binnacle.spi.value.Value;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -84,6 +85,8 @@ final class DeviceNameRules {
       } else {
         checkIdentifier(parts[1], reported);
       }
+    } else if (reported.has(VersionChange.DRA_ONE_SLASH_IN_NAMES)) {
+      reported.reportInvalid("must not contain more than one slash", FieldError.quote(name));
     }
   }
 

@@ -98,6 +98,7 @@ final class DeviceRequestRules {
       count.reportInvalid("must be greater than zero", Long.toString(number));
     }
     deviceRequest.field("tolerations").items().forEach(DeviceRequestRules::checkToleration);
+    DeviceRules.checkCapacityNames(deviceRequest.field("capacity", "requests"));
   }
 
   /// Validates CEL selectors of devices.

@@ -25,7 +25,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
   private static final int MAX_TAINTS = 16;
   private static final int EARLIER_MAX_TAINTS = 4;
   private static final int MAX_SHOWN_KEY_LENGTH = 96;
-  private static final int MAX_VALUE_BYTES = 64;
+  static final int MAX_VALUE_BYTES = 64;
   private static final String ONE_NODE_SELECTION =
       "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when"
           + " `perDeviceNodeSelection` is set to true in the ResourceSlice spec";
@@ -48,6 +48,11 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
               + "(\\."
               + BUILD
               + ")*+)?");
+
+  /// Finds a number of 19 digits or more before the build metadata of a valid version.
+  private static final Pattern LONG_NUMBER =
+      Pattern.compile("([^+]*\\.|[\\d.]*-)?\\d{19,}+([.+]|$)|(\\d+\\.){2}\\d{19,}");
+
   private static final List<String> LIST_FIELDS = List.of("bools", "ints", "strings", "versions");
 
   void check(ValidatedField device) {
@@ -89,8 +94,17 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
           DeviceRules::checkTaint);
     }
     DeviceCounterRules.checkConsumption(device, slice);
-    checkNodeSelection(device);
+    if (!VersionChange.DRA_DEVICES_CHECKED_TOGETHER.isIn(version)) {
+      checkNodeSelection(device);
+    }
     ResourceClaimStatusRules.checkBindingConditions(device);
+  }
+
+  /// Validates the keys of requested or consumed capacities.
+  static void checkCapacityNames(ValidatedField amounts) {
+    if (amounts.has(VersionChange.DRA_CAPACITY_REQUESTS_CHECKED)) {
+      new TreeSet<>(amounts.keys()).forEach(name -> DeviceNameRules.checkQualified(name, amounts));
+    }
   }
 
   private static int valueCount(ValidatedField attribute) {
@@ -129,8 +143,14 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
   }
 
   private static void checkValue(ValidatedField value, String type) {
-    if (type.equals("version") && !VERSION.matcher(value.text()).matches()) {
-      value.reportInvalid("must be a string compatible with semver.org spec 2.0.0");
+    if (type.equals("version")) {
+      boolean isLimited = value.has(VersionChange.DRA_SHORT_VERSION_NUMBERS);
+      if (!VERSION.matcher(value.text()).matches()
+          || (isLimited && LONG_NUMBER.matcher(value.text()).lookingAt())) {
+        value.reportInvalid(
+            "must be a string compatible with semver.org spec 2.0.0"
+                + (isLimited ? ", with at most 18 digits in numbers" : ""));
+      }
     }
     value.requireMaxBytes(MAX_VALUE_BYTES);
   }
@@ -172,7 +192,7 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
     taint.field("value").checkIfNotEmpty(taint::labelValueErrors);
   }
 
-  private void checkNodeSelection(ValidatedField device) {
+  void checkNodeSelection(ValidatedField device) {
     ValidatedField name = device.field("nodeName");
     ValidatedField selector = device.field("nodeSelector");
     ValidatedField all = device.field("allNodes");
@@ -195,6 +215,9 @@ record DeviceRules(ValidatedField slice, ValidatedField old) {
     if (selector.isPresent()) {
       specified.add("`nodeSelector`");
       NodeSelectorRules.check(selector);
+      if (device.has(VersionChange.DRA_DEVICES_CHECKED_TOGETHER)) {
+        ResourceSliceRules.requireOneTerm(selector);
+      }
     }
     if (all.isTrue()) {
       specified.add("`allNodes`");

@@ -4,6 +4,7 @@ import static io.binnacle.apimachinery.features.FeatureGate.DRA_CONSUMABLE_CAPAC
 import static io.binnacle.apimachinery.features.FeatureGate.DRA_DEVICE_BINDING_CONDITIONS;
 import static io.binnacle.apimachinery.features.FeatureGate.DRA_DEVICE_TAINTS;
 
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.spi.model.KubernetesVersion;
@@ -39,7 +40,9 @@ final class GatedClaimFields {
     if (VersionChange.DRA_REVISED_GATED_FIELDS.isIn(version)) {
       capacity.add(spec + ".devices.constraints.*.distinctAttribute");
       taints.addAll(inRequests(spec, "tolerations"));
-    } else {
+    }
+    if (!VersionChange.DRA_REVISED_GATED_FIELDS.isIn(version)
+        || VersionChange.DRA_TIMESTAMP_GATED.isIn(version)) {
       binding.add("status.allocation.allocationTimestamp");
     }
     return List.of(
@@ -47,7 +50,8 @@ final class GatedClaimFields {
         gated(DRA_DEVICE_BINDING_CONDITIONS.gateName(), binding),
         gated(DRA_DEVICE_TAINTS.gateName(), taints),
         gated("DRADerivedAttributes", inRequests(spec, "derivedAttributes")),
-        GatedFields.of("DRAOptionalNodeOperations", RESULTS + "skipNodeOperations"));
+        GatedFields.of("DRASharedConsumableCapacity", RESULTS + "consumedCounters"),
+        GatedFields.of(FeatureGate.DRA_OPTIONAL_NODE_OPERATIONS, RESULTS + "skipNodeOperations"));
   }
 
   private static List<String> inRequests(String spec, String field) {

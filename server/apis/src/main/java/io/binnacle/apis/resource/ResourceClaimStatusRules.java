@@ -169,6 +169,8 @@ final class ResourceClaimStatusRules {
       result.field("tolerations").items().forEach(DeviceRequestRules::checkToleration);
     }
     DeviceNameRules.checkShareId(result.field("shareID"));
+    ResourceSliceRules.checkSkippedOperations(result.field("skipNodeOperations"));
+    DeviceRules.checkCapacityNames(result.field("consumedCapacity"));
   }
 
   /// Validates `bindingConditions` and `bindingFailureConditions` of a device.

@@ -65,10 +65,14 @@ public final class ResourceSliceKind {
             GatedFields.of(
                 "DRADeviceCompatibilityGroups",
                 "spec.devices.*.consumesCounters.*.compatibilityGroups"),
-            GatedFields.of("DRAOptionalNodeOperations", "spec.skipNodeOperations"),
+            GatedFields.of(FeatureGate.DRA_OPTIONAL_NODE_OPERATIONS, "spec.skipNodeOperations"),
+            GatedFields.of(
+                "DRASharedConsumableCapacity",
+                "spec.sharedCounters.*.counters.*.consumptionPolicy",
+                "spec.devices.*.consumesCounters.*.counters.*.valueFrom"),
             GatedFields.of("DRAPartitionableDevicesType", "spec.partitionTypeAttribute"),
             GatedFields.of(
-                "DRAListTypeAttributes",
+                FeatureGate.DRA_LIST_TYPE_ATTRIBUTES,
                 "spec.devices.*.attributes.*.bools",
                 "spec.devices.*.attributes.*.ints",
                 "spec.devices.*.attributes.*.strings",

@@ -14,6 +14,7 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Validates ResourceSlices, as `ValidateResourceSlice` of Kubernetes does.
 final class ResourceSliceRules implements KindRules {
@@ -32,6 +33,11 @@ final class ResourceSliceRules implements KindRules {
   @Override
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     check(object.field("spec"), old.object("spec").orElse(ObjectValue.empty()));
+  }
+
+  @Override
+  public boolean hasStricterDeclaredRules() {
+    return true;
   }
 
   @Override
@@ -66,12 +72,34 @@ final class ResourceSliceRules implements KindRules {
     boolean advanced =
         hasCounterSlices
             && devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures);
-    LimitedListRules.checkUniqueItems(
-        devices,
-        advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
-        new DeviceRules(spec, before.field("devices"))::check,
-        "name");
+    boolean areTogether = spec.has(VersionChange.DRA_DEVICES_CHECKED_TOGETHER);
+    DeviceRules rules =
+        new DeviceRules(
+            spec, areTogether ? spec.other(ObjectValue.empty()) : before.field("devices"));
+    if (!areTogether || !devices.value().equals(before.field("devices").value())) {
+      LimitedListRules.checkUniqueItems(
+          devices,
+          advanced ? MAX_DEVICES_WITH_ADVANCED_FEATURES : MAX_DEVICES,
+          rules::check,
+          "name");
+    }
+    if (areTogether
+        && Stream.of("devices", "perDeviceNodeSelection")
+            .anyMatch(member -> !spec.field(member).value().equals(before.field(member).value()))) {
+      devices.items().forEach(rules::checkNodeSelection);
+    }
     DeviceCounterRules.checkSlice(spec);
+    checkSkippedOperations(spec.field("skipNodeOperations"));
+  }
+
+  static void checkSkippedOperations(ValidatedField skipped) {
+    List<String> operations = skipped.texts();
+    if (operations.contains("NodePrepareResources")
+        && !operations.contains("NodeUnprepareResources")
+        && !operations.contains("*")) {
+      skipped.reportInvalid(
+          "NodePrepareResources cannot be skipped unless NodeUnprepareResources is also skipped");
+    }
   }
 
   /// Returns the effects of taints and tolerations.
@@ -90,6 +118,15 @@ final class ResourceSliceRules implements KindRules {
             .anyMatch(a -> LIST_FIELDS.stream().anyMatch(list -> a.field(list).isPresent()));
   }
 
+  /// Upstream merges the selectors of several devices, which requires one term in each.
+  static void requireOneTerm(ValidatedField selector) {
+    ValidatedField terms = selector.field("nodeSelectorTerms");
+    if (terms.size() != 1) {
+      terms.reportInvalid(
+          "must have exactly one node selector term", GoStruct.NODE_SELECTOR_TERM.toJson(terms));
+    }
+  }
+
   private static void checkNodeSelection(ValidatedField spec) {
     List<String> specified = new ArrayList<>();
     ValidatedField name = spec.field("nodeName");
@@ -105,12 +142,7 @@ final class ResourceSliceRules implements KindRules {
     if (selector.isPresent()) {
       specified.add("`nodeSelector`");
       NodeSelectorRules.check(selector);
-      ValidatedField terms = selector.field("nodeSelectorTerms");
-      if (terms.size() != 1) {
-        // Upstream merges the selectors of several slices, which requires one term in each.
-        terms.reportInvalid(
-            "must have exactly one node selector term", GoStruct.NODE_SELECTOR_TERM.toJson(terms));
-      }
+      requireOneTerm(selector);
     }
     for (String member : List.of("allNodes", "perDeviceNodeSelection")) {
       if (spec.field(member).isTrue()) {

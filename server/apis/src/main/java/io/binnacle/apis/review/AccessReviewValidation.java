@@ -1,6 +1,5 @@
 package io.binnacle.apis.review;
 
-import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiErrors;
 import io.binnacle.apimachinery.error.FieldError;
@@ -9,6 +8,7 @@ import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.SelectorRules;
 import io.binnacle.spi.model.GroupVersionKind;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class AccessReviewValidation {
     }
     if (validation.path.isPresent()) {
       validation.addInvalid(
-          "spec." + PATH, validation.pathInGoSyntax(), "disallowed on this kind of request");
+          "spec." + PATH, validation.quotedPath(), "disallowed on this kind of request");
     }
     validation.throwIfInvalid();
   }
@@ -110,22 +110,35 @@ public final class AccessReviewValidation {
     }
     String exactlyOne =
         "exactly one of nonResourceAttributes or resourceAttributes must be specified";
-    if (VersionChange.ACCESS_REVIEW_UNION.isIn(features)) {
-      addInvalid("spec", path.isPresent() ? pathInGoSyntax() : "null", exactlyOne);
+    if (VersionChange.DECLARED_METADATA_RULES.isIn(features)) {
+      String members = " one of: `resourceAttributes`, `nonResourceAttributes`";
+      if (path.isPresent()) {
+        addInvalid(
+            "spec",
+            "\"{resourceAttributes, nonResourceAttributes}\"",
+            "must specify exactly" + members);
+      } else {
+        addInvalid("spec", ValidatedField.NO_VALUE, "must specify" + members);
+      }
+    } else if (VersionChange.ACCESS_REVIEW_UNION.isIn(features)) {
+      addInvalid("spec", path.isPresent() ? quotedPath() : "null", exactlyOne);
     } else if (path.isPresent()) {
       addInvalid(
           "spec." + PATH,
-          pathInGoSyntax(),
+          quotedPath(),
           "cannot be specified in combination with resourceAttributes");
     } else {
       addInvalid("spec." + RESOURCE, "null", exactlyOne);
     }
   }
 
-  /// The attributes with Go's field names: upstream's internal type has no JSON names.
-  private String pathInGoSyntax() {
+  /// The attributes as an error quotes them. Upstream's internal type has no JSON names.
+  private String quotedPath() {
     ObjectValue attributes = path.orElse(ObjectValue.empty());
-    return JsonWriter.text(GoStruct.NON_RESOURCE_ATTRIBUTES.of(attributes, features.version()));
+    return JsonWriter.text(
+        VersionChange.ACCESS_REVIEW_JSON_NAMES.isIn(features)
+            ? attributes
+            : GoStruct.NON_RESOURCE_ATTRIBUTES.of(attributes, features.version()));
   }
 
   private void checkSelectors() {

@@ -210,7 +210,8 @@ public final class AccessReviews {
     if (!errors.isEmpty()) {
       status.put("evaluationError", String.join("; ", errors));
     }
-    return review.with("status", status.build());
+    // The options belong to an alpha feature.
+    return review.withoutAt("spec", "authorizationOptions").with("status", status.build());
   }
 
   private static ObjectValue userValue(UserInfo user) {

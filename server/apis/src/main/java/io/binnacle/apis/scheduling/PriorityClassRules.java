@@ -1,6 +1,7 @@
 package io.binnacle.apis.scheduling;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
@@ -50,7 +51,11 @@ public final class PriorityClassRules implements KindRules {
   public void validateUpdate(ValidatedField object, ObjectValue old) {
     ValidatedField before = object.other(old);
     if (object.field("value").integer().orElse(0) != before.field("value").integer().orElse(0)) {
-      object.field("value").reportForbidden("may not be changed in an update.");
+      if (object.has(VersionChange.PRIORITY_VALUE_IMMUTABLE_MESSAGE)) {
+        object.field("value").orZero().reportInvalid("field is immutable");
+      } else {
+        object.field("value").reportForbidden("may not be changed in an update.");
+      }
     }
     object.field("preemptionPolicy").requireUnchangedEnum(before.field("preemptionPolicy"));
   }

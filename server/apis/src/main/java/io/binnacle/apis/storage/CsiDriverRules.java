@@ -1,10 +1,13 @@
 package io.binnacle.apis.storage;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Validates CSIDrivers, as `ValidateCSIDriver` of Kubernetes does.
@@ -16,7 +19,7 @@ final class CsiDriverRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     ValidatedField spec = object.field("spec");
     // Upstream's messages misspell the name of this field.
-    spec.field("attachRequired").withPath("spec.attachedRequired").requirePresent();
+    attachRequired(spec).requirePresent();
     spec.field("podInfoOnMount").requirePresent();
     spec.field("storageCapacity").requirePresent();
     ValidatedField policy = spec.field("fsGroupPolicy");
@@ -41,9 +44,7 @@ final class CsiDriverRules implements KindRules {
     validateCreate(object);
     ValidatedField spec = object.field("spec");
     ValidatedField before = object.other(old).field("spec");
-    spec.field("attachRequired")
-        .withPath("spec.attachedRequired")
-        .requireUnchanged(before.field("attachRequired"));
+    attachRequired(spec).requireUnchanged(before.field("attachRequired"));
     spec.field("volumeLifecycleModes").requireUnchanged(before.field("volumeLifecycleModes"));
   }
 
@@ -60,5 +61,19 @@ final class CsiDriverRules implements KindRules {
       seconds.requireAtMost(
           MAX_TOKEN_SECONDS, "may not specify a duration larger than 2^32 seconds");
     }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      DeclarativeValidation.checkImmutable(object, old, "spec", "volumeLifecycleModes");
+    }
+  }
+
+  private static ValidatedField attachRequired(ValidatedField spec) {
+    ValidatedField field = spec.field("attachRequired");
+    return spec.has(VersionChange.ATTACH_REQUIRED_SPELLED)
+        ? field
+        : field.withPath("spec.attachedRequired");
   }
 }

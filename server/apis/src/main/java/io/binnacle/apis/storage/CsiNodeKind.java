@@ -26,7 +26,9 @@ public final class CsiNodeKind {
             kind ->
                 kind.statusSubresource()
                     .traits(traits.withStatus(StatusRule.SEPARATE, StatusMetadata.VERSION_ONLY)))
-        .gatedFields(GatedFields.of("CSIVolumeHealth", "status.storageHealth"))
+        .gatedFields(
+            GatedFields.of("CSIVolumeHealth", "status.storageHealth"),
+            GatedFields.of("CSIControllerGetNodeInfo", "spec.driverRegistrations"))
         .metadataChecks("", AS_NEW)
         .when(
             !VersionChange.SINGLE_CSI_NODE_VALIDATION.isIn(features),

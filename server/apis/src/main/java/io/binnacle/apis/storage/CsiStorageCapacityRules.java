@@ -2,6 +2,7 @@ package io.binnacle.apis.storage;
 
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.apis.validation.SelectorRules;
@@ -13,7 +14,9 @@ final class CsiStorageCapacityRules implements KindRules {
   public void validateCreate(ValidatedField object) {
     SelectorRules.check(object.field("nodeTopology"));
     ValidatedField name = object.field("storageClassName");
-    name.checkString(NameRules::dnsSubdomain);
+    if (!name.has(VersionChange.CAPACITY_CLASS_REQUIRED) || name.requireNonEmpty()) {
+      name.checkString(NameRules::dnsSubdomain);
+    }
     object.field("capacity").ifPresent(ResourceRules::checkNotNegative);
   }
 

@@ -37,7 +37,7 @@ public final class StorageClassKind {
     for (ValidatedField topology : object.field("allowedTopologies").items()) {
       for (ValidatedField expression : topology.field("matchLabelExpressions").items()) {
         ValidatedField key = expression.field("key");
-        NodeLabelWarnings.deprecation(key.text())
+        NodeLabelWarnings.deprecation(key.text(), key.features())
             .ifPresent(why -> warnings.add(key.path() + ": " + why));
       }
     }

@@ -51,5 +51,11 @@ public final class PathRules {
     item.field("path").requireNonEmpty();
     checkNotReserved(item.field("path"));
     checkMode(item.field("mode"));
+    checkOwner(item.field("user"));
+  }
+
+  /// Validates the user who owns a file.
+  public static void checkOwner(ValidatedField user) {
+    user.requireBetween(0, Integer.MAX_VALUE);
   }
 }

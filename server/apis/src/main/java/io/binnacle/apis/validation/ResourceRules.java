@@ -3,6 +3,8 @@ package io.binnacle.apis.validation;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Quantity;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -100,9 +102,26 @@ public final class ResourceRules {
   /// Checks that a quantity is not negative, and an integer where the resource is counted.
   public static void checkAmount(ValidatedField entry, String name) {
     checkNotNegative(entry);
-    if (requiresInteger(name) && isFractional(entry.text())) {
+    if (requiresInteger(name) && isNoCount(entry)) {
       entry.reportInvalid("must be an integer", FieldError.quote(quantityText(entry)));
     }
+  }
+
+  /// Go rounds a quantity up to thousandths first, if they fit 64 bits.
+  private static boolean isNoCount(ValidatedField amount) {
+    return isFractional(amount.text())
+        && !(amount.has(VersionChange.EXACT_QUANTITIES) && !hasFraction(amount));
+  }
+
+  /// Whether a number of bytes causes a warning.
+  public static boolean isFractionalBytes(ValidatedField amount) {
+    return amount.has(VersionChange.EXACT_QUANTITIES)
+        ? hasFraction(amount)
+        : isFractional(amount.text());
+  }
+
+  private static boolean hasFraction(ValidatedField amount) {
+    return valueOf(amount).stripTrailingZeros().scale() > 0;
   }
 
   /// Checks that a quantity is not negative.
@@ -193,6 +212,12 @@ public final class ResourceRules {
   /// Whether a container may request a resource without a domain.
   public static boolean isContainerResource(String name) {
     return CONTAINER_RESOURCES.contains(name) || isHugePages(name);
+  }
+
+  /// Whether a resource has no requests. Only alpha features allow its limits.
+  public static boolean isLimitOnly(String name, KubernetesFeatures features) {
+    return (name.equals("swap") || name.equals("pids"))
+        && VersionChange.LIMIT_ONLY_RESOURCES.isIn(features);
   }
 
   /// Whether a resource is huge pages.

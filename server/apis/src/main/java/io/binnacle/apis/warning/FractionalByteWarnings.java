@@ -19,7 +19,7 @@ public final class FractionalByteWarnings {
       return;
     }
     Quantity.parse(amount.text())
-        .filter(_ -> ResourceRules.isFractional(amount.text()))
+        .filter(_ -> ResourceRules.isFractionalBytes(amount))
         .ifPresent(
             quantity ->
                 warnings.add(

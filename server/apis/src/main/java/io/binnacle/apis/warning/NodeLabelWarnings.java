@@ -2,6 +2,8 @@ package io.binnacle.apis.warning;
 
 import io.binnacle.apimachinery.error.WarningList;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesFeatures;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,8 +30,12 @@ public final class NodeLabelWarnings {
 
   private NodeLabelWarnings() {}
 
-  public static Optional<String> deprecation(String label) {
-    return Optional.ofNullable(DEPRECATED.get(label));
+  public static Optional<String> deprecation(String label, KubernetesFeatures features) {
+    boolean addsVersion =
+        label.equals("node-role.kubernetes.io/master")
+            && VersionChange.MASTER_LABEL_SINCE.isIn(features);
+    return Optional.ofNullable(DEPRECATED.get(label))
+        .map(why -> addsVersion ? "deprecated since v1.20; " + why : why);
   }
 
   /// Checks the keys in the expressions of a node affinity term.
@@ -51,7 +57,7 @@ public final class NodeLabelWarnings {
 
   private static void checkKey(ValidatedField expression, WarningList warnings) {
     ValidatedField key = expression.field("key");
-    deprecation(key.text())
+    deprecation(key.text(), key.features())
         .ifPresent(why -> warnings.add(key.path() + ": " + key.text() + " is " + why));
   }
 
@@ -60,7 +66,8 @@ public final class NodeLabelWarnings {
     checkKeys(selector, warnings);
     ValidatedField labels = selector.field("matchLabels");
     for (String label : labels.keys()) {
-      deprecation(label).ifPresent(why -> warnings.add(labels.path() + "." + label + ": " + why));
+      deprecation(label, labels.features())
+          .ifPresent(why -> warnings.add(labels.path() + "." + label + ": " + why));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.operation.QueryParameters;
 import io.binnacle.kernel.write.ApplyOperation;
@@ -24,7 +25,7 @@ class ApplyOperationTest {
 
   @BeforeEach
   void start() throws Exception {
-    engine = new EngineFixture();
+    engine = new EngineFixture(Kinds.RECORDED.defaults());
   }
 
   @AfterEach

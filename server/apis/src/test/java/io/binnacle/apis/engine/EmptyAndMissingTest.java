@@ -2,6 +2,7 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.write.PatchOperation;
 import io.binnacle.spi.value.ObjectValue;
@@ -22,7 +23,7 @@ class EmptyAndMissingTest {
 
   @BeforeEach
   void open() throws Exception {
-    engine = new EngineFixture();
+    engine = new EngineFixture(Kinds.RECORDED.defaults());
     engine.send("POST /api/v1/namespaces", "{\"metadata\":{\"name\":\"default\"}}");
   }
 

@@ -9,6 +9,7 @@ import io.binnacle.kernel.registry.UnreadableValue;
 import io.binnacle.kernel.write.ApplyOperation;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.value.Bytes;
+import io.binnacle.spi.value.ObjectValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,44 @@ class EngineOptionsTest {
           .isEqualTo(code);
       assertThat(engine.send("DELETE " + MAPS + "/a", "{\"propagationPolicy\":\"a\"}").code())
           .isEqualTo(422);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, 0", "1.38, 1"})
+  void removingTheLastFinalizerReportsTheDeletionsVersionSince138(String version, int later)
+      throws Exception {
+    try (EngineFixture engine = withConfigMap(version)) {
+      engine.patch(MAPS + "/a", "{\"metadata\":{\"finalizers\":[\"example.com/a\"]}}");
+      engine.send("DELETE " + MAPS + "/a");
+      long marked = versionOf(engine.send("GET " + MAPS + "/a"));
+      assertThat(versionOf(engine.patch(MAPS + "/a", "{\"metadata\":{\"finalizers\":null}}")))
+          .isEqualTo(marked + later);
+    }
+  }
+
+  private static long versionOf(Answer answer) {
+    return Long.parseLong(answer.body().text("metadata", "resourceVersion").orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, \\u003ca\\\\u003e", "1.38, <a\\\\u003e"})
+  void theKeysOfManagedFieldsHaveNoHtmlEscapesSince138(String version, String uid)
+      throws Exception {
+    try (EngineFixture engine = withConfigMap(version)) {
+      Answer patched =
+          engine.patch(
+              MAPS + "/a",
+              "{'metadata':{'ownerReferences':[{'apiVersion':'v1','kind':'A','name':'a','uid':'<a\\\\u003e'}]}}"
+                  .replace('\'', '"'));
+      assertThat(patched.body().items("metadata", "managedFields"))
+          .flatMap(
+              entry ->
+                  ((ObjectValue) entry)
+                      .object("fieldsV1", "f:metadata", "f:ownerReferences")
+                      .orElse(ObjectValue.empty())
+                      .names())
+          .contains("k:{\"uid\":\"" + uid + "\"}");
     }
   }
 

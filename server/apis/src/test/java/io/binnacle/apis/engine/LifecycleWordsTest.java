@@ -2,6 +2,7 @@ package io.binnacle.apis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +16,7 @@ class LifecycleWordsTest {
 
   @BeforeEach
   void open() throws Exception {
-    engine = new EngineFixture();
+    engine = new EngineFixture(Kinds.RECORDED.defaults());
     engine.send("POST /api/v1/namespaces", "{\"metadata\":{\"name\":\"default\"}}");
   }
 

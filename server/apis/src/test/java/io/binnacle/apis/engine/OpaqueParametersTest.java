@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// DRA's opaque `parameters` are compared byte by byte. `RecordedSequencesIT` has more cases.
@@ -26,8 +27,10 @@ class OpaqueParametersTest {
   private static final String COMPACT = "{\"b\":1.0,\"a\":2}";
   private static final String SORTED = "{\"a\":2,\"b\":1.0}";
 
+  /// The last version with `v1beta1`.
   private final EngineFixture engine =
-      new EngineFixture(OptionalApis.allOf(KubernetesRelease.LATEST));
+      new EngineFixture(OptionalApis.allOf(KubernetesRelease.of("1.37")));
+
   private final RemoteClient client = new RemoteClient(engine);
 
   OpaqueParametersTest() throws Exception {}
@@ -101,6 +104,22 @@ class OpaqueParametersTest {
         Deadline.usual());
 
     assertOnlyTheSpacedTextIsAccepted(CLAIMS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, metadata, 422", "1.38, metadata, 200", "1.38, spec, 422"})
+  void aStrategicPatchKeepsTheTextsOfOtherFieldsSince138(String version, String field, int code)
+      throws Exception {
+    try (EngineFixture server = new EngineFixture(KubernetesRelease.of(version).defaults())) {
+      RemoteClient remote = new RemoteClient(server);
+      remote.send("POST " + CLAIMS, claim(SPACED));
+      String patch = "{\"" + field + "\":{}}";
+      assertThat(
+              remote
+                  .send("PATCH " + CLAIMS + "/a", patch, "application/strategic-merge-patch+json")
+                  .code())
+          .isEqualTo(code);
+    }
   }
 
   private void assertOnlyTheSpacedTextIsAccepted(String claims) {

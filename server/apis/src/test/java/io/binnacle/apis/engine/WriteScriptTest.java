@@ -3,6 +3,7 @@ package io.binnacle.apis.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apis.Kinds;
 import io.binnacle.apis.golden.FactTables;
 import io.binnacle.kernel.engine.EngineClient.Answer;
 import io.binnacle.kernel.write.ApplyOperation;
@@ -43,7 +44,7 @@ class WriteScriptTest {
   }
 
   private static void play(List<Value> steps) throws Exception {
-    try (EngineFixture engine = new EngineFixture()) {
+    try (EngineFixture engine = new EngineFixture(Kinds.RECORDED.defaults())) {
       String version = "";
       int number = 0;
       for (Value value : steps) {

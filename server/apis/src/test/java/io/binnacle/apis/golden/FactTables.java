@@ -3,6 +3,7 @@ package io.binnacle.apis.golden;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.codec.YamlReader;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.BoolValue;
 import io.binnacle.spi.value.ListValue;
@@ -63,7 +64,7 @@ public final class FactTables {
         row.text("kubernetes")
             .or(() -> table.text("kubernetes"))
             .map(KubernetesRelease::of)
-            .orElse(KubernetesRelease.DEFAULT);
+            .orElse(Kinds.RECORDED);
     Optional<ObjectValue> gates = row.object("gates").or(() -> table.object("gates"));
     if (gates.isEmpty()) {
       return release.defaults();

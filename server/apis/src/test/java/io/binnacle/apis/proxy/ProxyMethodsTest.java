@@ -3,6 +3,7 @@ package io.binnacle.apis.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
 import io.binnacle.apis.engine.EngineFixture;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ class ProxyMethodsTest {
 
   @Test
   void onlyTheProxiesServeOptions() throws Exception {
-    try (EngineFixture engine = new EngineFixture()) {
+    try (EngineFixture engine = new EngineFixture(Kinds.RECORDED.defaults())) {
       for (String object : List.of(POD, "/api/v1/namespaces/ns/services/p", "/api/v1/nodes/p")) {
         for (String method : List.of("DELETE", "GET", "OPTIONS", "PATCH", "POST", "PUT")) {
           assertThat(engine.send(method + " " + object + "/proxy").text("message"))

@@ -1,12 +1,12 @@
 package io.binnacle.apis.review;
 
-import io.binnacle.spi.model.KubernetesFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
 import io.binnacle.kernel.access.AuthenticationChain;
 import io.binnacle.kernel.access.AuthorizationChain;
 import io.binnacle.kernel.access.TestVerifiers;
@@ -19,6 +19,7 @@ import io.binnacle.spi.authorization.RuleSet;
 import io.binnacle.spi.authorization.SelectorRequirements;
 import io.binnacle.spi.authorization.SelectorRequirements.Operator;
 import io.binnacle.spi.authorization.SelectorRequirements.Requirement;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.model.Status;
 import io.binnacle.spi.model.UserInfo;
 import io.binnacle.spi.value.ObjectValue;
@@ -32,7 +33,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class AccessReviewsTest {
-  private static final KubernetesFeatures FEATURES = KubernetesRelease.DEFAULT.defaults();
+  private static final KubernetesFeatures FEATURES = Kinds.RECORDED.defaults();
   private static final UserInfo USER = UserInfo.of("u", "g");
   private final List<AccessRequest> asked = new ArrayList<>();
 
@@ -290,5 +291,20 @@ class AccessReviewsTest {
                 .message())
         .endsWith(
             " is invalid: spec: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified");
+  }
+
+  @Test
+  void since138AnErrorQuotesJsonNamesAndTheAlphaOptionsAreDropped() {
+    ObjectValue review =
+        json(
+            "{'spec':{'user':'a','nonResourceAttributes':{'path':'/a'},'authorizationOptions':{}}}");
+    KubernetesFeatures features = KubernetesRelease.of("1.38").defaults();
+
+    assertThat(
+            failure(() -> AccessReviewValidation.checkLocalSubjectAccessReview(features, review))
+                .message())
+        .endsWith("Invalid value: {\"path\":\"/a\"}: disallowed on this kind of request");
+    assertThat(reviews().answerSubjectAccessReview(review).at("spec", "authorizationOptions"))
+        .isEmpty();
   }
 }

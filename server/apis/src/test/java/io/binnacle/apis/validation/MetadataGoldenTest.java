@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 /// Checks the metadata of every kind that kube-apiserver was seen to refuse, and compares the
 /// errors.
 class MetadataGoldenTest {
-  private final ResourceCatalog catalog = BuiltInApis.catalog();
+  private final ResourceCatalog catalog = BuiltInApis.of(Kinds.RECORDED.defaults()).catalog();
 
   /// A creation that was refused, and the errors of its metadata.
   private record Refused(String request, ObjectValue body, List<String> errors) {}

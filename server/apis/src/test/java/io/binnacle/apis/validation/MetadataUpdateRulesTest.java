@@ -41,7 +41,7 @@ class MetadataUpdateRulesTest {
   })
   void eachKindReportsErrorsOncePerValidation(String resource, String subresource, String errors) {
     ResourceDefinition definition =
-        BuiltInApis.catalog().all().stream()
+        BuiltInApis.of(Kinds.RECORDED.defaults()).catalog().all().stream()
             .filter(one -> one.address().qualifiedResource().equals(resource))
             .findFirst()
             .orElseThrow();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
 import io.binnacle.apimachinery.error.ApiException;
-import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.Kinds;
 import io.binnacle.apis.golden.RecordedAnswers;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -27,7 +27,7 @@ class RulesGoldenTest {
   /// What stands for the part of names that differed from run to run.
   private static final String UNIQUE = "u";
 
-  private final CheckedKinds kinds = new CheckedKinds(KubernetesRelease.DEFAULT.defaults());
+  private final CheckedKinds kinds = new CheckedKinds(Kinds.RECORDED.defaults());
 
   @TestFactory
   Stream<DynamicTest> rejectsWhatKubeApiserverRejects() throws IOException {

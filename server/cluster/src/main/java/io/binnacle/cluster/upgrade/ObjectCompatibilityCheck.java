@@ -160,7 +160,7 @@ final class ObjectCompatibilityCheck {
   private static String withoutValue(FieldError error) {
     String body = error.body();
     return switch (error.type()) {
-      case REQUIRED, FORBIDDEN, TOO_LONG, TOO_MANY -> body;
+      case REQUIRED, FORBIDDEN, TOO_LONG, TOO_MANY, TOO_FEW, TOO_SHORT -> body;
       case NOT_FOUND, DUPLICATE, INVALID, NOT_SUPPORTED, INTERNAL, TYPE_INVALID -> {
         String type = body.split(":", 2)[0];
         int end = body.lastIndexOf(AFTER_QUOTED_VALUE);

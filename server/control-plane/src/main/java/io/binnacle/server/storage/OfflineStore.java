@@ -2,7 +2,6 @@ package io.binnacle.server.storage;
 
 import io.binnacle.apimachinery.storage.BackupReader;
 import io.binnacle.apimachinery.storage.BackupWriter;
-import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.TextFile;
 import io.binnacle.kernel.metrics.Metrics;
@@ -127,7 +126,7 @@ public final class OfflineStore implements AutoCloseable {
   /// Deletes the files that describe the store of a data directory, before it gets another store.
   public static void deleteMarkers(Path dataDirectory) throws SpiException {
     StoreOnlyData.unmark(dataDirectory);
-    VersionHint.update(dataDirectory, VersionRecord.UNRECORDED);
+    VersionHint.delete(dataDirectory);
   }
 
   /// Restores the store from a snapshot.

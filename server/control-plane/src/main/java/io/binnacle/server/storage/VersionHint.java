@@ -5,6 +5,7 @@ import io.binnacle.cluster.release.VersionRecord;
 import io.binnacle.files.DurableFile;
 import io.binnacle.files.FileErrors;
 import io.binnacle.files.ReadAccess;
+import io.binnacle.spi.SpiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class VersionHint {
 
   private VersionHint() {}
 
-  /// Returns empty if there is no usable hint, as for a store without a record.
+  /// Returns empty if there is no usable hint.
   public static Optional<KubernetesRelease> read(Path dataDirectory) {
     try {
       return KubernetesRelease.find(Files.readString(dataDirectory.resolve(FILE)).strip());
@@ -30,13 +31,10 @@ public final class VersionHint {
     }
   }
 
-  /// Writes the hint, or deletes it for the version that has no record.
   public static void update(Path dataDirectory, KubernetesRelease release) {
     Path file = dataDirectory.resolve(FILE);
     try {
-      if (release.equals(VersionRecord.UNRECORDED)) {
-        Files.deleteIfExists(file);
-      } else if (!read(dataDirectory).equals(Optional.of(release))) {
+      if (!read(dataDirectory).equals(Optional.of(release))) {
         DurableFile.write(file, ReadAccess.EVERYBODY, release.version().majorMinor() + "\n");
       }
     } catch (IOException e) {
@@ -44,6 +42,16 @@ public final class VersionHint {
           .addKeyValue("file", file)
           .addKeyValue("cause", FileErrors.reason(e))
           .log("cannot save the store's Kubernetes version; the next startup may take longer");
+    }
+  }
+
+  /// Deletes the hint, before the data directory gets another store.
+  public static void delete(Path dataDirectory) throws SpiException {
+    Path file = dataDirectory.resolve(FILE);
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw SpiException.misconfigured("cannot delete " + file + ": " + FileErrors.reason(e));
     }
   }
 }

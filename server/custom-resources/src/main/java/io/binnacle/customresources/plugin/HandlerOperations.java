@@ -64,7 +64,8 @@ final class HandlerOperations {
       throw ApiErrors.badRequest("continue key is not valid: lists of this resource have one page");
     }
     SelectionPredicate selection =
-        SelectionPredicate.of(engine.catalog().get().features().version(), target, options);
+        SelectionPredicate.of(
+            engine.catalog().get().features().version(), engine.steps().options(), target, options);
     ApiRequest request =
         new HandlerRequest(
             calls.extension(), target, selection::matchesLabels, /* dryRun= */ false);

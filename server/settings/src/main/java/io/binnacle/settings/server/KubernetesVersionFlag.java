@@ -69,27 +69,32 @@ public final class KubernetesVersionFlag {
     if (value.equals(GoModFile.NAME)) {
       GoModFile file = GoModFile.nearest(directory);
       String version = file.kubernetesVersion();
-      return served(version, ", which " + file.path() + " selects,");
+      String remedy =
+          ". Pass --kubernetes-version latest for %s, or use a release of Binnacle that serves %s"
+              .formatted(KubernetesRelease.LATEST, version);
+      return served(
+          version,
+          ", which " + file.path() + " selects,",
+          KubernetesRelease.isNewerThanLatest(version) ? remedy : "");
     }
     Matcher version = VERSION.matcher(value);
     if (!version.matches()) {
       throw SpiException.misconfigured(
           "\"%s\" is not a version; use %s, latest or go.mod".formatted(value, servedVersions()));
     }
-    return served(version.group(1), "");
+    String minor = version.group(1);
+    String yamlHint = ". YAML reads %s0 as %s unless it is in quotes".formatted(minor, minor);
+    return served(minor, "", minor.matches("1\\.[1-9]") ? yamlHint : "");
   }
 
-  private static KubernetesRelease served(String majorMinor, String origin) throws SpiException {
+  private static KubernetesRelease served(String majorMinor, String origin, String hint)
+      throws SpiException {
     Optional<KubernetesRelease> release = KubernetesRelease.find(majorMinor);
     if (release.isPresent()) {
       return release.get();
     }
-    String yamlHint =
-        majorMinor.matches("1\\.[1-9]")
-            ? ". YAML reads %s0 as %s unless it is in quotes".formatted(majorMinor, majorMinor)
-            : "";
     throw SpiException.misconfigured(
         "Kubernetes %s%s is not served; this release serves %s%s"
-            .formatted(majorMinor, origin, servedVersions(), yamlHint));
+            .formatted(majorMinor, origin, servedVersions(), hint));
   }
 }

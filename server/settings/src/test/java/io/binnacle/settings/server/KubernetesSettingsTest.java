@@ -39,17 +39,17 @@ class KubernetesSettingsTest {
   void theDefaultVersionDiffersFromNone() throws SpiException {
     assertThat(selection()).isEqualTo(KubernetesSelection.DEFAULTS);
     assertThat(selection("--kubernetes-version=").release()).isEmpty();
-    assertThat(selection("--kubernetes-version=1.36").release())
+    assertThat(selection("--kubernetes-version=" + KubernetesRelease.DEFAULT).release())
         .contains(KubernetesRelease.DEFAULT);
     assertThat(selection("--kubernetes-version=latest").release())
         .contains(KubernetesRelease.LATEST);
   }
 
   @Test
-  void theHelpNamesEveryVersion() {
+  void theHelpNamesTheVersions() {
     assertThat(Setting.KUBERNETES_VERSION.description())
         .contains(
-            KubernetesVersionFlag.servedVersions(), "Defaults to " + KubernetesRelease.DEFAULT);
+            "1.34 to " + KubernetesRelease.LATEST, "Defaults to " + KubernetesRelease.DEFAULT);
   }
 
   @ParameterizedTest
@@ -107,10 +107,12 @@ class KubernetesSettingsTest {
   @Test
   void theCheckRejectsAGateThatANewClusterLacks() throws SpiException {
     Configuration configuration =
-        configuration("--data-dir=" + directory, "--feature-gates=HPAGeneration=false");
+        configuration(
+            "--data-dir=" + directory,
+            "--feature-gates=PodLevelResourcesFixInitContainerLimits=false");
 
     assertThatThrownBy(() -> KubernetesSettings.check(configuration, warnings::add))
-        .hasMessageContaining("unrecognized feature gate: HPAGeneration");
+        .hasMessageContaining("unrecognized feature gate: PodLevelResourcesFixInitContainerLimits");
   }
 
   @ParameterizedTest
@@ -168,6 +170,7 @@ class KubernetesSettingsTest {
           """
           require k8s.io/apimachinery v0.37.0 | go.mod does not require k8s.io/api
           require k8s.io/api v0.20.4 | go.mod selects, is not served
+          require k8s.io/api v0.99.0 | Pass --kubernetes-version latest for 1.38, or use a release of Binnacle that serves 1.99
           require k8s.io/api v0.0.0-20260101000000-abcdef012345 | from v0.0.0-20260101000000-abcdef012345, which is not
           require k8s.io/api v0.37.0;replace k8s.io/api => ../api | from ../api, which is not
           """)

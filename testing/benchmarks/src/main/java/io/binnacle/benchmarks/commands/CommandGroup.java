@@ -30,7 +30,7 @@ enum CommandGroup {
           .once(),
       binnacle(
               "import",
-              "--etcd-snapshot exported.db --new-keys --kubernetes-version 1.36 --data-dir imported",
+              "--etcd-snapshot exported.db --new-keys --kubernetes-version 1.37 --data-dir imported",
               "--encryption-provider-config $DATA/pki/secrets-encryption.yaml")
           .against("etcdutl snapshot restore exported.db --data-dir exported", "etcdutl")
           .once(),
@@ -42,7 +42,7 @@ enum CommandGroup {
       binnacle("scrub", "--data-dir $DATA").against("etcdctl endpoint hashkv", "etcdctl").once(),
       binnacle("defragment", "--data-dir $DATA").against("etcdctl defrag", "etcdctl").once(),
       binnacle("secrets reencrypt", "--data-dir $DATA").once(),
-      binnacle("kubernetes upgrade --dry-run", "1.37 --data-dir $DATA").once(),
+      binnacle("kubernetes upgrade --dry-run", "1.38 --data-dir $DATA").once(),
       script("validate, 100 and 1,000 Deployments", "binnacle validate deployments.yaml").once()),
 
   /// The other commands for a running server.

@@ -55,8 +55,9 @@ class RecordedSequencesIT {
   @Tag(Tier.FULL)
   void objectsOfKubernetesUnitTestsGetTheResponsesOfKubernetes(@TempDir Path folder)
       throws Exception {
-    try (Served server =
-        ObservedServer.startBinnacle(folder, ValidationComparison.FLAGS.toArray(String[]::new))) {
+    List<String> flags = new ArrayList<>(ValidationComparison.FLAGS);
+    flags.add("--kubernetes-version=1.36");
+    try (Served server = ObservedServer.startBinnacle(folder, flags.toArray(String[]::new))) {
       ApiClient client = ObservedServer.administratorOf(server);
       List<Outcome> outcomes = new ArrayList<>();
       for (Sequence sequence : table("validation.jsonl.gz")) {

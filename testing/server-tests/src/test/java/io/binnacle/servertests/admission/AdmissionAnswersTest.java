@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends the requests in `requests.yaml` to a whole server, and compares its answers with those of
-/// kube-apiserver.
+/// kube-apiserver 1.36.
 class AdmissionAnswersTest {
   private static final String PLUGINS =
       "AlwaysAdmit,AlwaysPullImages,DenyServiceExternalIPs,EventRateLimit,"
@@ -64,6 +64,7 @@ class AdmissionAnswersTest {
         "{imagePolicy: {kubeConfigFile: '" + kubeconfig + "', denyTTL: -1}}");
     return new TimelessServer(
         List.of(
+            "--kubernetes-version=1.36",
             "--authorization-mode=RBAC",
             "--enable-admission-plugins=" + PLUGINS,
             "--admission-control-config-file=" + folder.resolve("admission.yaml")));

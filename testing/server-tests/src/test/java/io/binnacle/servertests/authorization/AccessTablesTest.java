@@ -36,6 +36,8 @@ class AccessTablesTest {
         ServerHere.start(
             data.resolve("data"),
             "--ephemeral",
+            // The tables were recorded from this version.
+            "--kubernetes-version=1.36",
             "--nodes",
             "0",
             "--controllers",

@@ -99,10 +99,10 @@ class WebhookPatchesTest {
   }
 
   @Test
-  void aReviewHasItsNameInTheAdmissionRequest() throws Exception {
+  void aReviewIsNotSentToWebhooks() throws Exception {
     patchAfterAnother("review", ADD_LABEL);
     create("/apis/authentication.k8s.io/v1/tokenreviews", "review", "'spec': {'token': 't'}");
-    assertThat(webhooks.received("review").getLast().text("request", "name")).contains("review");
+    assertThat(webhooks.received("review")).isEmpty();
   }
 
   @Test

@@ -42,9 +42,9 @@ final class KubernetesCommandTable {
                 printingTarget(VersionChangeCommands::upgrade),
                 VersionChangeCommands.PARAMETERS)
             .withExample(
-                "Check an upgrade", "binnacle kubernetes upgrade 1.37 --dry-run --fail-on-warnings")
+                "Check an upgrade", "binnacle kubernetes upgrade 1.38 --dry-run --fail-on-warnings")
             .withExample(
-                "Upgrade a named cluster", "binnacle kubernetes upgrade 1.37 --context demo"),
+                "Upgrade a named cluster", "binnacle kubernetes upgrade 1.38 --context demo"),
         command(
                 "rollback",
                 "Lower the cluster's Kubernetes version by one minor release. Lists what the older"
@@ -53,8 +53,8 @@ final class KubernetesCommandTable {
                 CommandSettings.CLIENT,
                 printingTarget(VersionChangeCommands::rollback),
                 VersionChangeCommands.PARAMETERS)
-            .withExample("Check a rollback", "binnacle kubernetes rollback 1.36 --dry-run")
-            .withExample("Roll back in a script", "binnacle kubernetes rollback 1.36 --yes"),
+            .withExample("Check a rollback", "binnacle kubernetes rollback 1.37 --dry-run")
+            .withExample("Roll back in a script", "binnacle kubernetes rollback 1.37 --yes"),
         command(
                 "status",
                 "Show the Kubernetes version of the cluster and of each server.",

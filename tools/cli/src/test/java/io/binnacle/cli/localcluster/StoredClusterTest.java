@@ -79,7 +79,7 @@ class StoredClusterTest {
 
   @Test
   void theFilesAreFound() throws Exception {
-    assertThat(run("list")).containsPattern("shop +Stopped +3 +20328 +binnacle-shop +1.36");
+    assertThat(run("list")).containsPattern("shop +Stopped +3 +20328 +binnacle-shop +1.37");
     assertThat(run("snapshot list --name shop")).contains("baseline");
     assertThat(run("logs --name shop")).contains("last words");
     assertThat(ClusterDefinition.read(cluster).serverArguments(cluster))

@@ -64,6 +64,8 @@ class HollowMetricsTest {
     cluster =
         TestCluster.start(
             directory,
+            // Later versions also serve `v1`.
+            KubernetesRelease.of("1.36").defaults(),
             Map.of(
                 "hollow-nodes", TestCluster.parse("{count: 2}"),
                 "hollow-metrics-controller", ObjectValue.empty()));

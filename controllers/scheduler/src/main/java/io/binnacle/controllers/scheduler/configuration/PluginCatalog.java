@@ -173,6 +173,7 @@ final class PluginCatalog {
         isSystemDefault
             ? PodTopologySpread.SYSTEM_DEFAULTS
             : constraints.stream().map(TopologySpreadConstraint::of).toList(),
-        isSystemDefault);
+        isSystemDefault,
+        features.version());
   }
 }

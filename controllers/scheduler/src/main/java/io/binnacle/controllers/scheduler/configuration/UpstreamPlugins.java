@@ -18,7 +18,9 @@ final class UpstreamPlugins {
       DefaultBinder bind
       DefaultPreemption preEnqueue postFilter
       DefaultPreemption podGroupPostFilter since=1.37
-      DeferredPodScheduling preFilter filter permit since=1.37
+      DeferredPodScheduling preFilter filter since=1.37
+      DeferredPodScheduling permit since=1.37 until=1.37
+      DeferredPodScheduling bind since=1.38
       DynamicResources podGroupPostFilter since=1.37
       DynamicResources preEnqueue preFilter filter postFilter reserve preBind
       DynamicResources score since=1.35

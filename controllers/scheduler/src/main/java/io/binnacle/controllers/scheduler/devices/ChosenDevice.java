@@ -23,7 +23,8 @@ record ChosenDevice(DeviceRequest request, Device device, ResourceList consumed)
             // The eviction controller reads the tolerations from the result, not from the request.
             .withTolerations(request.spec().tolerations())
             .withBindingConditions(device.spec().bindingConditions())
-            .withBindingFailureConditions(device.spec().bindingFailureConditions());
+            .withBindingFailureConditions(device.spec().bindingFailureConditions())
+            .withSkipNodeOperations(device.skippedOperations());
     return device.isShareable()
         ? result
             .withShareID(RandomUuids.next(random).toString())

@@ -26,12 +26,14 @@ import java.util.stream.Stream;
 ///
 /// @param spec the entry in the slice's `devices`
 /// @param counters what the device consumes while it is allocated, by counter set
+/// @param skippedOperations the calls of the kubelet that its driver does not need
 record Device(
     ResourcePool.Id pool,
     String name,
     io.binnacle.views.resource.v1.Device spec,
     Reach reach,
-    Map<String, ResourceList> counters) {
+    Map<String, ResourceList> counters,
+    List<String> skippedOperations) {
 
   /// The nodes that can use a device.
   record Reach(boolean isAllNodes, String nodeName, NodeSelector selector, NodeMatcher matcher) {
@@ -61,7 +63,14 @@ record Device(
             counterScope + consumed.counterSet(), ResourcePool.amounts(consumed.counters()));
       }
       Reach reach = isPerDevice ? Reach.of(ResourceSliceSpec.of(spec.json())) : shared;
-      devices.add(new Device(pool, spec.name(), spec, reach, HashTables.copyOf(counters)));
+      devices.add(
+          new Device(
+              pool,
+              spec.name(),
+              spec,
+              reach,
+              HashTables.copyOf(counters),
+              slice.skipNodeOperations()));
     }
     return devices;
   }
@@ -74,7 +83,7 @@ record Device(
         tainted = tainted.withTaints(tainted.taints().plus(rule.spec().taint()));
       }
     }
-    return new Device(pool, name, tainted, reach, counters);
+    return new Device(pool, name, tainted, reach, counters, skippedOperations);
   }
 
   /// Returns the device as the enabled features see it; empty if it needs a disabled one. A slice
@@ -83,7 +92,9 @@ record Device(
     boolean isPartition =
         !counters.isEmpty()
             || Stream.of("nodeName", "nodeSelector", "allNodes").anyMatch(spec.json()::has);
-    if ((isPartition && !FeatureGate.DRA_PARTITIONABLE_DEVICES.isEnabledIn(features))
+    if ((!skippedOperations.isEmpty()
+            && !FeatureGate.DRA_OPTIONAL_NODE_OPERATIONS.isEnabledIn(features))
+        || (isPartition && !FeatureGate.DRA_PARTITIONABLE_DEVICES.isEnabledIn(features))
         || (hasBindingConditions()
             && !FeatureGate.DRA_DEVICE_BINDING_CONDITIONS.isEnabledIn(features))) {
       return Optional.empty();
@@ -96,7 +107,13 @@ record Device(
       fields = fields.without("allowMultipleAllocations");
     }
     return Optional.of(
-        new Device(pool, name, io.binnacle.views.resource.v1.Device.of(fields), reach, counters));
+        new Device(
+            pool,
+            name,
+            io.binnacle.views.resource.v1.Device.of(fields),
+            reach,
+            counters,
+            skippedOperations));
   }
 
   /// Returns the name that identifies the device in the cluster.
@@ -132,6 +149,23 @@ record Device(
                 qualifiedName.startsWith(domain)
                     ? spec.attributes().find(qualifiedName.substring(domain.length()))
                     : Optional.empty());
+  }
+
+  /// Returns the name under which the device lists a capacity, which a request may write with or
+  /// without the driver's domain.
+  String capacityName(String requested) {
+    String domain = pool.driver() + "/";
+    String other =
+        requested.startsWith(domain) ? requested.substring(domain.length()) : domain + requested;
+    return spec.capacity().containsKey(requested) ? requested : other;
+  }
+
+  /// Whether a kubelet can leave out the calls that drivers ask it to skip.
+  static boolean skipsOperations(ParsedNode node) {
+    return node.object()
+        .status()
+        .declaredFeatures()
+        .contains(FeatureGate.DRA_OPTIONAL_NODE_OPERATIONS.gateName());
   }
 
   /// Returns the taints that prevent allocation.

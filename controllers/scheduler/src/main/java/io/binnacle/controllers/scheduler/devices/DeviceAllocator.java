@@ -261,6 +261,7 @@ final class DeviceAllocator {
         chosen.isFree(request, device)
             && matcher.matches(request, device)
             && request.tolerates(device)
+            && (device.skippedOperations().isEmpty() || Device.skipsOperations(node))
             && chosen.hasCountersFor(device);
     return isSuitable ? chosen.withCapacity(request, device) : Optional.empty();
   }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /// Computes what a request consumes of the `capacity` of a device.
 final class DeviceCapacity {
@@ -24,7 +25,10 @@ final class DeviceCapacity {
   /// @param used what other requests consume
   static Optional<ResourceList> consume(
       Device device, DeviceRequest request, ResourceList used, KubernetesVersion version) {
-    ResourceList requested = request.capacity();
+    ResourceList requested =
+        VersionChange.DRA_QUALIFIED_CAPACITY_NAMES.isIn(version)
+            ? namedAsIn(device, request.capacity())
+            : request.capacity();
     var capacities = device.spec().capacity();
     if (!requested.names().stream().allMatch(capacities::containsKey)) {
       return Optional.empty();
@@ -50,6 +54,19 @@ final class DeviceCapacity {
       consumed.put(name, amount.get());
     }
     return Optional.of(ResourceList.of(consumed));
+  }
+
+  private static ResourceList namedAsIn(Device device, ResourceList requested) {
+    Map<String, Quantity> amounts = new HashMap<>();
+    requested
+        .byName()
+        .forEach(
+            (name, amount) ->
+                amounts.merge(
+                    device.capacityName(name),
+                    amount,
+                    BinaryOperator.maxBy(Comparator.naturalOrder())));
+    return ResourceList.of(amounts);
   }
 
   /// Returns the smallest amount that satisfies a request and that the policy allows.

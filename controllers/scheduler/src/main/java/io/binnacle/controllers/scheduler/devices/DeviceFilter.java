@@ -121,7 +121,11 @@ final class DeviceFilter implements NodeFilter {
 
   private boolean isAvailable(ResourceClaim claim, ParsedNode node) {
     NodeSelector selector = claim.status().allocation().nodeSelector();
+    boolean skipsOperations =
+        claim.status().allocation().devices().results().stream()
+            .anyMatch(result -> !result.skipNodeOperations().isEmpty());
     return binding.failure(claim).isEmpty()
+        && (!skipsOperations || Device.skipsOperations(node))
         && (!selector.isPresent() || NodeMatcher.of(selector).selects(node));
   }
 

@@ -1,5 +1,6 @@
 package io.binnacle.controllers.scheduler.devices;
 
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.kinds.pod.ResourceList;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
@@ -59,6 +60,11 @@ final class PartialAllocation {
 
   /// Returns the choice of a device; empty if too little of its capacity is left.
   Optional<ChosenDevice> withCapacity(DeviceRequest request, Device device) {
+    if (request.hasAdminAccess()
+        && VersionChange.DRA_ADMIN_ACCESS_NEEDS_NO_CAPACITY.isIn(version)) {
+      return DeviceCapacity.consume(device, request, ResourceList.none(), version)
+          .map(_ -> new ChosenDevice(request, device, ResourceList.none()));
+    }
     ResourceList used =
         device.isShareable()
             ? choicesOf(device)
@@ -100,6 +106,6 @@ final class PartialAllocation {
 
   boolean satisfiesConstraints(DeviceRequest request, Device device) {
     return request.constraints().stream()
-        .allMatch(constraint -> constraint.allows(device, of(request.claimIndex())));
+        .allMatch(constraint -> constraint.allows(device, of(request.claimIndex()), version));
   }
 }

@@ -59,4 +59,9 @@ public record Diagnosis(
     Collections.sort(texts);
     return String.join(", ", texts);
   }
+
+  /// Returns the message for a pod that has only one node to choose from.
+  public static String messageForOneNode(Rejection rejection) {
+    return new Diagnosis(1, Optional.empty(), Map.of(), Optional.of(rejection), Set.of()).message();
+  }
 }

@@ -11,6 +11,7 @@ import io.binnacle.controllers.scheduler.framework.ClusterChange;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
 import io.binnacle.controllers.scheduler.framework.PreFilterResult;
 import io.binnacle.controllers.scheduler.framework.SchedulingPlugin;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.core.v1.TopologySpreadConstraint;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,10 @@ import java.util.Optional;
 /// @param isSystemDefault whether `defaults` are the system defaults, which also count nodes
 ///   without all topology labels
 public record PodTopologySpread(
-    WorkloadSelectors workloads, List<TopologySpreadConstraint> defaults, boolean isSystemDefault)
+    WorkloadSelectors workloads,
+    List<TopologySpreadConstraint> defaults,
+    boolean isSystemDefault,
+    KubernetesVersion version)
     implements SchedulingPlugin {
   /// The system defaults of upstream, which prefer to spread pods over nodes and zones.
   public static final List<TopologySpreadConstraint> SYSTEM_DEFAULTS =
@@ -71,7 +75,7 @@ public record PodTopologySpread(
     RequiredNodes required = RequiredNodes.of(pod.object().spec());
     List<SpreadDomains> domains = new ArrayList<>();
     for (SpreadConstraint constraint : constraints) {
-      Map<String, Integer> byNode = constraint.podsByNode(cluster);
+      Map<String, Integer> byNode = constraint.podsByNode(cluster, version);
       Map<String, Integer> counts = new HashMap<>();
       for (NodeInfo info : cluster.nodes()) {
         if (SpreadConstraint.hasAllLabels(info.node(), constraints)
@@ -95,7 +99,12 @@ public record PodTopologySpread(
         ? Optional.empty()
         : Optional.of(
             new PodTopologySpreadScorer(
-                pod, constraints, hasConstraints(pod) || !isSystemDefault, nodes, cluster));
+                version,
+                pod,
+                constraints,
+                hasConstraints(pod) || !isSystemDefault,
+                nodes,
+                cluster));
   }
 
   @Override

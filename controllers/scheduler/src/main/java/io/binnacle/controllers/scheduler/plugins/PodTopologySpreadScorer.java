@@ -9,6 +9,7 @@ import io.binnacle.controllers.scheduler.cluster.NodeSample;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.TopologyDomains;
 import io.binnacle.controllers.scheduler.framework.NodeScorer;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -40,6 +41,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
 
   /// @param hasAllLabels whether nodes without the topology labels of all constraints are ignored
   PodTopologySpreadScorer(
+      KubernetesVersion version,
       PodInfo pod,
       List<SpreadConstraint> constraints,
       boolean hasAllLabels,
@@ -54,7 +56,7 @@ final class PodTopologySpreadScorer implements NodeScorer {
       if (topology.size() == 0) {
         continue;
       }
-      Map<String, Integer> byNode = constraint.podsByNode(cluster);
+      Map<String, Integer> byNode = constraint.podsByNode(cluster, version);
       boolean isByNode = constraint.topologyKey().equals(ParsedNode.HOSTNAME_LABEL);
       parts.add(
           new Part(

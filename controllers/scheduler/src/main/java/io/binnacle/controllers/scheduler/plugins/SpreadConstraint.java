@@ -1,12 +1,14 @@
 package io.binnacle.controllers.scheduler.plugins;
 
 import io.binnacle.apimachinery.selector.LabelSelector;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.common.node.ParsedNode;
 import io.binnacle.controllers.common.node.RequiredNodes;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
 import io.binnacle.controllers.scheduler.cluster.PodSelector;
 import io.binnacle.kinds.meta.Selectors;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.views.core.v1.TopologySpreadConstraint;
 import java.util.ArrayList;
@@ -92,10 +94,12 @@ record SpreadConstraint(
     return true;
   }
 
-  /// Returns the numbers of selected pods by nodes. The result is empty for selectors without
-  /// requirements.
-  Map<String, Integer> podsByNode(Cluster cluster) {
-    boolean isEmpty = pods.labels().stream().allMatch(LabelSelector::selectsEverything);
+  /// Returns the numbers of selected pods by nodes. Before 1.38, the result is empty for selectors
+  /// without requirements.
+  Map<String, Integer> podsByNode(Cluster cluster, KubernetesVersion version) {
+    boolean isEmpty =
+        !VersionChange.EMPTY_SPREAD_SELECTOR_COUNTS.isIn(version)
+            && pods.labels().stream().allMatch(LabelSelector::selectsEverything);
     return isEmpty ? Map.of() : cluster.podsByNode(List.of(pods), /* includesTerminating= */ false);
   }
 }

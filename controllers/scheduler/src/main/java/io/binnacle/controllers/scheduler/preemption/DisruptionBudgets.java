@@ -20,16 +20,18 @@ final class DisruptionBudgets {
   private record Budget(PodDisruptionBudget object, LabelSelector selector, int allowed) {
     boolean protects(PodInfo pod) {
       return object.namespace().equals(pod.namespace())
-          && !selector.isEmpty()
           && selector.matches(pod.labels())
           && !object.status().disruptedPods().containsKey(pod.key().name());
     }
   }
 
   DisruptionBudgets(List<PodDisruptionBudget> budgets, KubernetesVersion version) {
+    boolean protectsAllIfEmpty = VersionChange.EMPTY_PDB_SELECTOR_PROTECTS.isIn(version);
     this.stopsAtViolation = VersionChange.FIRST_PDB_VIOLATION_ONLY.isIn(version);
     this.budgets =
         budgets.stream()
+            .filter(
+                budget -> protectsAllIfEmpty || !Selectors.of(budget.spec().selector()).isEmpty())
             .map(
                 budget ->
                     new Budget(

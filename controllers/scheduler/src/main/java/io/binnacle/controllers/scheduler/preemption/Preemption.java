@@ -12,6 +12,7 @@ import io.binnacle.controllers.scheduler.framework.Trial;
 import io.binnacle.controllers.scheduler.framework.Victims;
 import io.binnacle.controllers.scheduler.preemption.VictimSelection.Selection;
 import io.binnacle.kinds.meta.Conditions;
+import io.binnacle.spi.controller.Result;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.client.TypedInformer;
 import io.binnacle.views.policy.v1.PodDisruptionBudget;
@@ -70,6 +71,36 @@ public record Preemption(
     return candidates.isEmpty()
         ? new Result.Fails(PREFIX + message(rejections, cluster), /* endsNomination= */ true)
         : new Result.Preempts(candidates, this::describe);
+  }
+
+  /// @param message continues the message about the node's shortage
+  /// @param victims empty if preemption does not help now
+  public record ResizeResult(String message, List<PodInfo> victims) {}
+
+  /// Finds the victims for a pod that grows on its node.
+  public ResizeResult forResize(Trial trial, Rejection rejection, Cluster cluster) {
+    PodInfo pod = trial.pod();
+    if (neverPreempts(pod)) {
+      return new ResizeResult(PREFIX + POLICY_NEVER, List.of());
+    }
+    if (awaitsVictims(pod.withNominatedNode(pod.node()), cluster)) {
+      return new ResizeResult(
+          PREFIX + "not eligible due to a terminating pod on the assigned node.", List.of());
+    }
+    Selection selection =
+        rejection.isUnresolvable()
+            ? new Selection.Impossible(NOT_HELPFUL)
+            : selection(cluster).select(trial);
+    return switch (selection) {
+      case Selection.Found(Victims victims) ->
+          new ResizeResult(
+              PREFIX
+                  + "found potential victims for pod resize on node %s, preempting %d victims"
+                      .formatted(victims.node(), victims.pods().size()),
+              victims.pods());
+      case Selection.Impossible(Rejection why) ->
+          new ResizeResult(PREFIX + Diagnosis.messageForOneNode(why), List.of());
+    };
   }
 
   VictimSelection selection(Cluster cluster) {

@@ -559,4 +559,73 @@ class DeviceAllocatorTest {
             "claim ns/c, request r: checking capacity for device d/p/link: capacity \"speed\":"
                 + " capacity value is negative");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      matchAttribute    | ints: [1, 2]          | ints: [2, 3]          | int: 2     | r=a r=b r=c
+      matchAttribute    | ints: [1, 2]          | ints: [2, 3]          | ints: [1, 3] | cannot allocate all claims
+      matchAttribute    | version: 1.0.0+x      | versions: [1.0.0+y]   | version: 1.0.0 | r=a r=b r=c
+      matchAttribute    | version: 1.0.0        | strings: [1.0.0]      | version: 1.0.0 | cannot allocate all claims
+      distinctAttribute | ints: [1, 2]          | ints: [3, 4]          | int: 5     | r=a r=b r=c
+      distinctAttribute | ints: [1, 2]          | ints: [3, 4]          | int: 2     | cannot allocate all claims
+      """)
+  void constraintsCompareListsAsSets(
+      String constraint, String a, String b, String c, String expected) {
+    useVersion("1.38");
+    addDevices(
+        "devices: [{name: a, attributes: {x: {%s}}}, {name: b, attributes: {x: {%s}}}, {name: c, attributes: {x: {%s}}}]"
+            .formatted(a, b, c));
+
+    assertThat(
+            outcome(
+                claim(
+                    "c",
+                    "requests: [{name: r, exactly: {GPU, count: 3}}], constraints: [{%s: d/x}]"
+                        .formatted(constraint))))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void aDeviceThatSkipsNodeOperationsNeedsANodeThatDeclaresThem() {
+    useVersion("1.38");
+    addDevices("skipNodeOperations: ['*'], devices: [{name: a}]");
+    ParsedNode declaring =
+        ParsedNode.of(
+            Node.of(
+                TestCluster.parse(
+                    "{metadata: {name: node}, status: {declaredFeatures: [DRAOptionalNodeOperations]}}")));
+
+    assertThat(outcome("count: 1")).isEqualTo("cannot allocate all claims");
+    ChosenDevice chosen =
+        filter(exactly("count: 1"))
+            .allocate(declaring)
+            .orElseThrow()
+            .getFirst()
+            .choices()
+            .getFirst();
+    assertThat(chosen.toResult(RandomGenerator.getDefault()).skipNodeOperations())
+        .containsExactly("*");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      1.37 | capacity: {requests: {d/speed: "1"}}                   | cannot allocate all claims
+      1.38 | capacity: {requests: {d/speed: "1"}}                   | r=link
+      1.37 | adminAccess: true, capacity: {requests: {speed: "5"}}  | cannot allocate all claims
+      1.38 | adminAccess: true, capacity: {requests: {speed: "5"}}  | r=link
+      1.38 | adminAccess: true, capacity: {requests: {speed: "11"}} | cannot allocate all claims
+      """)
+  void capacityRequestsFollowTheVersion(String version, String request, String expected) {
+    useVersion(version);
+    addDevices(LINK.formatted(""));
+    addAllocated("device: link, shareID: s, consumedCapacity: {speed: '9'}");
+
+    assertThat(outcome(request)).isEqualTo(expected);
+  }
 }

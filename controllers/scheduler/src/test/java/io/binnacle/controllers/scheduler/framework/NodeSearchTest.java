@@ -125,7 +125,8 @@ class NodeSearchTest {
                 SelectorIndex.ofServices(FakeInformer.of(Service.TYPE, List.of(service))),
                 Map.of()),
             PodTopologySpread.SYSTEM_DEFAULTS,
-            /* isSystemDefault= */ true),
+            /* isSystemDefault= */ true,
+            KubernetesRelease.DEFAULT.version()),
         new InterPodAffinity(
             FakeInformer.of(Namespace.TYPE, List.of()), 1, /* ignoresExistingPods= */ false),
         NodeResourcesBalancedAllocation.of(args, () -> DeviceCounter.NONE, version),

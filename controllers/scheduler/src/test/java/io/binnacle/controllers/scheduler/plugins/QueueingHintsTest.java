@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler.plugins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.controllers.cluster.TestCluster;
 import io.binnacle.controllers.common.SelectorIndex;
 import io.binnacle.controllers.common.node.ParsedNode;
@@ -33,7 +34,8 @@ class QueueingHintsTest {
           new WorkloadSelectors(
               SelectorIndex.ofServices(FakeInformer.of(Service.TYPE, List.of())), Map.of()),
           List.of(),
-          false);
+          false,
+          KubernetesRelease.DEFAULT.version());
   private final SchedulingPlugin affinity =
       new InterPodAffinity(NONE, 1, /* ignoresExistingPods= */ false);
 

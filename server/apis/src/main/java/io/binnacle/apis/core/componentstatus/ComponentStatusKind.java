@@ -24,18 +24,12 @@ public final class ComponentStatusKind {
             GET,
             server ->
                 new ComponentStatusOperation(
-                    features.version(),
-                    server.engine().rendering(),
-                    new ComponentHealth(server),
-                    GET))
+                    features, server.engine().rendering(), new ComponentHealth(server), GET))
         .operation(
             LIST,
             server ->
                 new ComponentStatusOperation(
-                    features.version(),
-                    server.engine().rendering(),
-                    new ComponentHealth(server),
-                    LIST))
+                    features, server.engine().rendering(), new ComponentHealth(server), LIST))
         .deprecated("v1 ComponentStatus is deprecated in v1.19+")
         .table(ComponentStatusKind.class, ComponentStatusKind::cells);
   }

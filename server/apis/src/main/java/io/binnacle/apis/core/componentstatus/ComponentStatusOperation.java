@@ -10,24 +10,25 @@ import io.binnacle.kernel.operation.Verb;
 import io.binnacle.kernel.read.CollectionOptions;
 import io.binnacle.kernel.read.SelectionPredicate;
 import io.binnacle.kernel.rendering.Rendering;
-import io.binnacle.spi.model.KubernetesVersion;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// GET of `componentstatuses`, which are not stored.
 final class ComponentStatusOperation implements Operation {
-  private final KubernetesVersion version;
+  private final KubernetesFeatures features;
   private final Rendering rendering;
   private final ComponentHealth health;
   private final boolean isList;
 
   /// @param verb GET or LIST
   ComponentStatusOperation(
-      KubernetesVersion version, Rendering rendering, ComponentHealth health, Verb verb) {
-    this.version = version;
+      KubernetesFeatures features, Rendering rendering, ComponentHealth health, Verb verb) {
+    this.features = features;
     this.rendering = rendering;
     this.health = health;
     this.isList = verb == Verb.LIST;
@@ -45,7 +46,8 @@ final class ComponentStatusOperation implements Operation {
           target, target.view(), format, 200, withKind(target, status(target.key().name())));
     }
     SelectionPredicate selection =
-        SelectionPredicate.of(version, target, CollectionOptions.of(target.request().query()));
+        SelectionPredicate.of(
+            features.version(), Set.of(), target, CollectionOptions.of(target.request().query()));
     List<ObjectValue> selected =
         ComponentHealth.NAMES.stream().map(this::status).filter(selection::selects).toList();
     if (format.shape().isTable()) {

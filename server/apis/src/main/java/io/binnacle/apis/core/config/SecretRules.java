@@ -3,12 +3,15 @@ package io.binnacle.apis.core.config;
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.MalformedException;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.KindRules;
 import io.binnacle.spi.value.NullValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /// Validates Secrets, as `ValidateSecret` of Kubernetes does.
 final class SecretRules implements KindRules {
@@ -76,5 +79,12 @@ final class SecretRules implements KindRules {
       }
     }
     entry.reportInvalid(detail, "\"<secret contents redacted>\"");
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      DeclarativeValidation.checkImmutable(object, old, "type");
+    }
   }
 }

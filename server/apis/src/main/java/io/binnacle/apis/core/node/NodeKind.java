@@ -55,7 +55,10 @@ public final class NodeKind {
             GatedFields.of("DynamicKubeletConfig", "status.config"),
             GatedFields.of(FeatureGate.NODE_DECLARED_FEATURES, "status.declaredFeatures"),
             GatedFields.of(
-                "InPlacePodVerticalScalingSchedulerPreemption", "spec.podPreemptionPolicy"))
+                FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION,
+                "spec.podPreemptionPolicy"),
+            GatedFields.of(
+                "CgroupNamespacesSupport", "status.runtimeHandlers.*.features.cgroupNamespaces"))
         .metadataChecks("", AS_NEW, AS_CHANGED)
         .rules(new NodeRules())
         .warnings(KindWarnings.onCreateAndUpdate(NodeKind::checkNode))

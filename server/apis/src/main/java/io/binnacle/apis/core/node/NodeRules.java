@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.AddressRules;
+import io.binnacle.apis.validation.DeclarativeValidation;
 import io.binnacle.apis.validation.GoStruct;
 import io.binnacle.apis.validation.JsonAnnotations;
 import io.binnacle.apis.validation.KindRules;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 
 /// Validates Nodes, as `ValidateNode` and `ValidateNodeUpdate` of Kubernetes do.
 final class NodeRules implements KindRules {
+  private static final int MAX_PREEMPTION_OWNERS = 20;
   private static final Pattern FEATURE =
       Pattern.compile("[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*+");
   private static final String TAINTS = "scheduler.alpha.kubernetes.io/taints";
@@ -120,6 +122,14 @@ final class NodeRules implements KindRules {
     List<ValidatedField> oldRanges = before.items();
     String detail = "node updates may not change podCIDR except from \"\" to valid";
     if (oldRanges.isEmpty()) {
+      return;
+    }
+    if (now.has(VersionChange.POD_CIDRS_SET_ONCE)) {
+      if (newRanges.isEmpty()) {
+        now.reportInvalid("field cannot be cleared once set", "null");
+      } else if (!now.texts().equals(before.texts())) {
+        now.reportForbidden(detail);
+      }
       return;
     }
     if (oldRanges.size() != newRanges.size()) {
@@ -230,5 +240,32 @@ final class NodeRules implements KindRules {
     } else {
       provider.reportForbidden("node updates may not change providerID except from \"\" to valid");
     }
+  }
+
+  @Override
+  public void validateDeclared(ValidatedField object, Optional<ObjectValue> old) {
+    if (!object.has(VersionChange.DECLARED_METADATA_RULES)) {
+      return;
+    }
+    old.ifPresent(
+        stored ->
+            checkProviderUnchanged(
+                object.field("spec", "providerID"),
+                object.other(stored).field("spec", "providerID")));
+    if (DeclarativeValidation.isNewOrChanged(object, old, "spec", "podPreemptionPolicy")) {
+      ValidatedField owners =
+          object.field("spec", "podPreemptionPolicy", "disableResizePreemption");
+      DeclarativeValidation.checkList(
+          owners, MAX_PREEMPTION_OWNERS, owner -> owner.checkString(owner::labelKeyErrors));
+      if (owners.size() <= MAX_PREEMPTION_OWNERS) {
+        Set<String> seen = new HashSet<>();
+        owners.items().forEach(owner -> owner.requireUnique(seen));
+      }
+    }
+  }
+
+  @Override
+  public boolean hasStricterDeclaredRules() {
+    return true;
   }
 }

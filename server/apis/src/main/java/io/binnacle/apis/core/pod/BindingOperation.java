@@ -80,19 +80,22 @@ final class BindingOperation implements Operation {
     steps.validateUnstored(target.withName(name), options, binding);
     ServedResource pods = catalog.get().findServed(PODS).orElseThrow(ApiErrors::resourceNotServed);
 
-    store.update(
-        pods.definition(),
-        new ObjectKey(target.key().namespace(), name),
-        current -> {
-          ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
-          ObjectValue unbound = pod.value();
-          ObjectValue bound = assign(pods.definition(), unbound, name, binding);
-          UpdateAction put = ServerUpdate.put(pods, pod, unbound, bound);
-          return options.dryRun() ? new UpdateAction.None() : put;
-        },
-        target.request().deadline());
-
-    return rendering.creationStatus(format);
+    ObjectVersion written =
+        store
+            .update(
+                pods.definition(),
+                new ObjectKey(target.key().namespace(), name),
+                current -> {
+                  ObjectVersion pod = current.orElseThrow(() -> ApiErrors.notFound(PODS, name));
+                  ObjectValue unbound = pod.value();
+                  ObjectValue bound = assign(pods.definition(), unbound, name, binding);
+                  UpdateAction put = ServerUpdate.put(pods, pod, unbound, bound);
+                  return options.dryRun() ? new UpdateAction.None() : put;
+                },
+                target.request().deadline())
+            .orElseThrow();
+    return rendering.creationStatus(
+        format, Rendering.statusMetadata(written.value(), steps.options()));
   }
 
   private void validate(ObjectValue binding) {
@@ -168,14 +171,14 @@ final class BindingOperation implements Operation {
     }
   }
 
-  private static void checkIdentity(ResourceDefinition pods, ObjectValue pod, ObjectValue binding) {
+  private void checkIdentity(ResourceDefinition pods, ObjectValue pod, ObjectValue binding) {
     ObjectKey key = new ObjectKey(Metadata.text(pod, "namespace"), Metadata.name(pod));
     for (String field : List.of("uid", "resourceVersion")) {
       String expected = Metadata.text(binding, field);
       String actual = Metadata.text(pod, field);
       if (!expected.isEmpty() && !expected.equals(actual)) {
         String what = field.equals("uid") ? "UID" : "ResourceVersion";
-        throw PreconditionErrors.failed(pods, key, what, expected, actual);
+        throw PreconditionErrors.failed(steps.options(), pods, key, what, expected, actual);
       }
     }
   }

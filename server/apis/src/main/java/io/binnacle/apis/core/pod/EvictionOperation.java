@@ -17,6 +17,7 @@ import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.kernel.write.CreateRequest;
 import io.binnacle.kernel.write.ObjectDecoder;
 import io.binnacle.kernel.write.ObjectDeleter;
+import io.binnacle.kernel.write.ObjectDeleter.DeletionResult;
 import io.binnacle.kernel.write.ServerUpdate;
 import io.binnacle.kernel.write.WriteOptions;
 import io.binnacle.kernel.write.WriteSteps;
@@ -67,17 +68,16 @@ final class EvictionOperation implements Operation {
         eviction.has("deleteOptions")
             ? eviction.with("deleteOptions", deletion.value())
             : eviction);
-    evict(target, deletion);
-    return rendering.creationStatus(format);
+    ObjectValue deleted = evict(target, deletion).object().value();
+    return rendering.creationStatus(format, Rendering.statusMetadata(deleted, steps.options()));
   }
 
-  private void evict(RequestTarget target, EvictionOptions options) {
+  private DeletionResult evict(RequestTarget target, EvictionOptions options) {
     ObjectValue pod = readPod(target);
     for (int attempt = 1; needsNoBudget(pod); attempt++) {
       try {
         // A pending pod may start in the meantime, and then its budget counts.
-        delete(target, isTerminal(pod) ? options : onlyIfUnchanged(options, pod));
-        return;
+        return delete(target, isTerminal(pod) ? options : onlyIfUnchanged(options, pod));
       } catch (ApiException e) {
         boolean retry = e.status().code() == 409 && options.resourceVersion().isEmpty();
         if (!retry || attempt == MAX_ATTEMPTS) {
@@ -86,11 +86,11 @@ final class EvictionOperation implements Operation {
         pod = readPod(target);
       }
     }
-    switch (budgets.permit(pod, options.dryRun(), target.request().deadline())) {
+    return switch (budgets.permit(pod, options.dryRun(), target.request().deadline())) {
       case GRANTED -> delete(target, options);
       case WHILE_UNREADY -> {
         try {
-          delete(target, onlyIfUnchanged(options, pod));
+          yield delete(target, onlyIfUnchanged(options, pod));
         } catch (ApiException e) {
           if (e.status().code() != 409 || options.resourceVersion().isPresent()) {
             throw e;
@@ -99,7 +99,7 @@ final class EvictionOperation implements Operation {
               budgets.budgetName(pod, target.request().deadline()).orElse(""));
         }
       }
-    }
+    };
   }
 
   private ObjectValue readPod(RequestTarget target) {
@@ -129,10 +129,9 @@ final class EvictionOperation implements Operation {
   }
 
   /// Sets the condition `DisruptionTarget`, then deletes the pod.
-  private void delete(RequestTarget target, EvictionOptions options) {
+  private DeletionResult delete(RequestTarget target, EvictionOptions options) {
     if (options.dryRun()) {
-      deleter.deleteAdmitted(target, options.validated());
-      return;
+      return deleter.deleteAdmitted(target, options.validated());
     }
     ObjectValue marked =
         store
@@ -147,7 +146,7 @@ final class EvictionOperation implements Operation {
         options.resourceVersion().isPresent()
             ? options.withResourceVersion(Metadata.text(marked, "resourceVersion"))
             : options;
-    deleter.deleteAdmitted(target, updated.validated());
+    return deleter.deleteAdmitted(target, updated.validated());
   }
 
   private UpdateAction markAsDisruptionTarget(

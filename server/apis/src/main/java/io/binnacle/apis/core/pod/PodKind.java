@@ -1,8 +1,5 @@
 package io.binnacle.apis.core.pod;
 
-import java.util.List;
-import io.binnacle.apimachinery.version.VersionChange;
-import io.binnacle.apis.kind.GatedFeature;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_CHANGED;
 import static io.binnacle.apis.kind.MetadataRules.Check.AS_NEW;
 import static io.binnacle.kernel.operation.Verb.CREATE;
@@ -12,10 +9,12 @@ import static io.binnacle.kernel.operation.Verb.UPDATE;
 
 import io.binnacle.apimachinery.apply.ResetFields;
 import io.binnacle.apimachinery.features.FeatureGate;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.GatedPodFields;
 import io.binnacle.apis.core.podspec.PodDefaults;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.FieldLabels;
+import io.binnacle.apis.kind.GatedFeature;
 import io.binnacle.apis.kind.GatedFields;
 import io.binnacle.apis.kind.KindBuilder;
 import io.binnacle.apis.kind.KindDefinition;
@@ -27,6 +26,7 @@ import io.binnacle.kernel.strategy.KindTraits.StatusMetadata;
 import io.binnacle.kernel.strategy.KindTraits.StatusRule;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.model.KubernetesFeatures;
+import java.util.List;
 
 /// The kind Pod of `v1`.
 public final class PodKind {
@@ -78,8 +78,10 @@ public final class PodKind {
         .gatedFields(List.of(resourceHealth(features)))
         .gatedFields(
             GatedFields.of(
-                "DRANodeAllocatableResources", "status.nodeAllocatableResourceClaimStatuses"),
-            GatedFields.of("CSIVolumeHealth", "status.volumeHealth"),
+                "DRANodeAllocatableResources",
+                "status.nodeAllocatableResourceClaimStatuses",
+                "status.extraNodeAllocatableResources"),
+            GatedFields.of("CSIVolumeHealth", "status.volumeHealth", "status.volumeStatuses"),
             GatedFields.of(FeatureGate.DRA_EXTENDED_RESOURCE, "status.extendedResourceClaimStatus"),
             GatedFields.of(
                 FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING,

@@ -35,14 +35,19 @@ final class PodResizeRules {
     ValidatedField spec = checked.field("spec");
     ValidatedField oldSpec = old.field("spec");
     PodRules.checkMetadataAndSpec(checked, options);
-    checkChanges(checked, old, spec, oldSpec);
+    if (checkChanges(checked, old, spec, oldSpec)
+        && (errors.isEmpty() || !pod.has(VersionChange.RESIZE_REMOVALS_FIRST))) {
+      checkOnlyCpuAndMemoryChanged(spec, oldSpec);
+      VolumeResizeRules.checkOnlySizesChanged(spec.field("volumes"), oldSpec.field("volumes"));
+    }
     if (errors.isEmpty() && !withoutResizable(spec).equals(withoutResizable(oldSpec))) {
       spec.reportForbidden("only cpu and memory resources are mutable");
     }
     errors.forEach(pod::report);
   }
 
-  private static void checkChanges(
+  /// Returns whether the containers can be compared with the stored ones.
+  private static boolean checkChanges(
       ValidatedField pod, ValidatedField old, ValidatedField spec, ValidatedField oldSpec) {
     String qosClass = QualityOfService.of(pod.object(), pod.features());
     String oldQosClass = old.field("status", "qosClass").text();
@@ -52,20 +57,21 @@ final class PodResizeRules {
           "Pod QOS Class may not change as a result of resizing",
           FieldError.quote(pod.field("status", "qosClass").text()));
     }
-    if (!supportsResize(old)) {
+    if (!pod.has(VersionChange.RESIZE_IGNORES_STATUS) && !supportsResize(old)) {
       spec.reportForbidden("Pod running on node without support for resize");
     }
     if (hasFixedPodLevelResources(pod, old)) {
       pod.reportForbidden(
           "resize of pods with pod-level resources is forbidden when"
               + " InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled");
-      return;
+      return false;
     }
     checkPodLevelResources(spec, oldSpec);
     if (!checkSameContainers(spec, oldSpec)) {
-      return;
+      return false;
     }
-    for (String list : List.of("initContainers", "containers")) {
+    boolean isReordered = pod.has(VersionChange.RESIZE_REMOVALS_FIRST);
+    for (String list : isReordered ? CONTAINER_LISTS : CONTAINER_LISTS.reversed()) {
       for (int i = 0; i < oldSpec.field(list).size(); i++) {
         if (list.equals("initContainers") && !isResizable(oldSpec.field(list).items().get(i))) {
           continue;
@@ -75,9 +81,14 @@ final class PodResizeRules {
             oldSpec.field(list).items().get(i).field("resources"),
             "resource requests cannot be removed",
             "resource limits cannot be removed");
+        if (isReordered && list.equals("initContainers")) {
+          checkNoRestart(
+              spec.field(list).items().get(i), oldSpec.field(list).items().get(i), "resources");
+        }
       }
     }
-    checkOnlyCpuAndMemoryChanged(spec, oldSpec);
+    VolumeResizeRules.checkSizes(spec.field("volumes"), oldSpec.field("volumes"));
+    return true;
   }
 
   private static boolean hasFixedPodLevelResources(ValidatedField pod, ValidatedField old) {
@@ -185,6 +196,14 @@ final class PodResizeRules {
         spec.reportForbidden("only cpu and memory resources for sidecar containers are mutable");
       }
     }
+    if (!spec.has(VersionChange.RESIZE_REMOVALS_FIRST)) {
+      checkNoRestart(now, old);
+    }
+  }
+
+  /// @param compared the part of an init container whose change counts
+  private static void checkNoRestart(ValidatedField now, ValidatedField old, String... compared) {
+    boolean isChanged = !now.field(compared).value().equals(old.field(compared).value());
     if (isChanged && !now.field("restartPolicy").is("Always")) {
       for (ValidatedField policy : now.field("resizePolicy").items()) {
         if (policy.field("restartPolicy").is("RestartContainer")) {
@@ -222,7 +241,7 @@ final class PodResizeRules {
 
   /// Returns the parts of the specification that a resize may not change at all.
   private static ObjectValue withoutResizable(ValidatedField spec) {
-    ObjectValue kept = spec.object().without("resources");
+    ObjectValue kept = spec.object().without("resources").without("volumes");
     for (String list : CONTAINER_LISTS) {
       kept = kept.without(list);
     }

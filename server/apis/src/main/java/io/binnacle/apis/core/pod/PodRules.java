@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.pod;
 
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.AnnotationRules;
 import io.binnacle.apis.core.podspec.ContainerRules;
 import io.binnacle.apis.core.podspec.PodSpecRules;
@@ -90,6 +91,9 @@ final class PodRules implements KindRules {
         checkMetadataAndSpec(pod, PodValidationOptions.forPodUpdate(before));
         checkAnnotationUpdate(pod, before);
         PodUpdateRules.checkEphemeralContainers(pod.field("spec"), before.field("spec"));
+        if (pod.has(VersionChange.CONTAINER_STATUS_RESERVES_NAME)) {
+          PodUpdateRules.checkAddedNames(pod.field("spec"), before);
+        }
       }
       case "resize" -> PodResizeRules.check(pod, before, PodValidationOptions.forPodUpdate(before));
       case "status" -> {

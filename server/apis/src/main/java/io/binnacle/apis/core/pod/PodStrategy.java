@@ -41,10 +41,12 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
         .orElse(defaulted);
   }
 
-  /// The RuntimeClass plugin rejects even an empty `overhead`.
+  /// Before 1.38, the RuntimeClass plugin rejects even an empty `overhead`.
   @Override
   public ObjectValue forValidatingAdmission(ObjectValue object, OmittedEmptyFields emptyFields) {
-    return keepOmitted(object, emptyFields.restoreIn(object), "spec", "overhead");
+    return VersionChange.EMPTY_OVERHEAD_IS_ABSENT.isIn(features)
+        ? object
+        : keepOmitted(object, emptyFields.restoreIn(object), "spec", "overhead");
   }
 
   @Override
@@ -185,8 +187,9 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
         .orElse(pod);
   }
 
-  /// `/resize` changes only the `resources` of a pod, and `resources` and `resizePolicy` of its
-  /// containers. Other containers than the pod has are left for validation to refuse.
+  /// `/resize` changes only the `resources` and `volumes` of a pod, and `resources` and
+  /// `resizePolicy` of its containers. Other containers than the pod has are left for validation to
+  /// refuse.
   private ObjectValue withNewSizes(ObjectValue object, ObjectValue old) {
     ObjectValue spec = old.object("spec").orElse(ObjectValue.empty());
     ObjectValue changed = object.object("spec").orElse(ObjectValue.empty());
@@ -211,6 +214,9 @@ record PodStrategy(KindTraits traits, KubernetesFeatures features) implements St
     }
     if (FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING.isEnabledIn(features)) {
       spec = copyMember(spec, changed, "resources");
+    }
+    if (FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_MEMORY_BACKED_VOLUMES.isEnabledIn(features)) {
+      spec = copyMember(spec, changed, "volumes");
     }
     return withFieldManagersOf(old, object).with("spec", spec);
   }

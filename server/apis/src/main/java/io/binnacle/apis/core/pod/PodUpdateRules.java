@@ -4,6 +4,7 @@ import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.validation.ValidatedField;
 import io.binnacle.apimachinery.value.ObjectValues;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.core.podspec.ContainerRules;
 import io.binnacle.apis.core.podspec.PodValidationOptions;
 import io.binnacle.apis.core.podspec.TolerationRules;
@@ -31,6 +32,11 @@ final class PodUpdateRules {
           + "`spec.tolerations` (only additions to existing tolerations),"
           + "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously"
           + " negative)";
+  private static final String MAY_CHANGE_WHILE_GATED =
+      ",`spec.schedulingGates` (only deletions of existing scheduling gates),"
+          + "`spec.nodeSelector` (only additions, and only while the pod has scheduling gates),"
+          + "`spec.affinity.nodeAffinity` (only while the pod has scheduling gates)";
+
   private static final List<String> CONTAINERS = List.of("containers", "initContainers");
 
   private PodUpdateRules() {}
@@ -73,6 +79,7 @@ final class PodUpdateRules {
       spec.reportForbidden(
           "pod updates may not change fields other than "
               + MAY_CHANGE
+              + (spec.has(VersionChange.POD_UPDATE_ERROR_NAMES_GATES) ? MAY_CHANGE_WHILE_GATED : "")
               + "\n"
               + JsonDiff.of(oldStruct, newStruct));
     }
@@ -155,6 +162,27 @@ final class PodUpdateRules {
       if (!oldStruct.equals(newStruct)) {
         containers.reportForbidden(
             what + " may not be changed\n" + JsonDiff.of(oldStruct, newStruct));
+      }
+    }
+  }
+
+  /// Checks that no added ephemeral container takes the status of a removed container.
+  static void checkAddedNames(ValidatedField spec, ValidatedField oldPod) {
+    Set<String> reserved = new HashSet<>();
+    for (String list :
+        List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
+      reserved.addAll(oldPod.field("status", list).itemsByName().keySet());
+    }
+    for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
+      reserved.removeAll(oldPod.field("spec", list).itemsByName().keySet());
+    }
+    for (ValidatedField container : spec.field("ephemeralContainers").items()) {
+      ValidatedField name = container.field("name");
+      if (reserved.contains(name.text())) {
+        name.reportForbidden(
+            "a status for container "
+                + FieldError.quote(name.text())
+                + " is still present; the name may not be reused until the previous container's status is removed");
       }
     }
   }

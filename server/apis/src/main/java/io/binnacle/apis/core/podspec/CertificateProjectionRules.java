@@ -43,6 +43,7 @@ record CertificateProjectionRules(ValidatedField volume, Set<String> paths) {
       bundle.reportRequired("either name or signerName must be specified");
     }
     bundle.field("path").requireNonEmpty();
+    PathRules.checkOwner(bundle.field("user"));
     checkPath(bundle.field("path"));
   }
 
@@ -59,6 +60,7 @@ record CertificateProjectionRules(ValidatedField volume, Set<String> paths) {
     ValidatedField signer = certificate.field("signerName");
     SignerNameRules.check(signer);
     PodCertificateRules.checkUserAnnotations(certificate.field("userAnnotations"));
+    PathRules.checkOwner(certificate.field("user"));
     certificate.field("keyType").requireOneOfStrings(KEY_TYPES);
     checkLifetime(certificate.field("maxExpirationSeconds"), signer.text());
     List<ValidatedField> files =

@@ -54,6 +54,7 @@ final class DownwardApiRules {
   /// Validates a `downwardAPI` volume.
   static void checkVolume(ValidatedField source) {
     PathRules.checkMode(source.field("defaultMode"));
+    PathRules.checkOwner(source.field("defaultUser"));
     for (ValidatedField file : source.field("items").items()) {
       // Upstream reports errors of all files on the path of the volume.
       checkFile(file.withPath(source.path()));
@@ -76,6 +77,7 @@ final class DownwardApiRules {
       file.reportRequired("one of fieldRef and resourceFieldRef is required");
     }
     PathRules.checkMode(file.field("mode"));
+    PathRules.checkOwner(file.field("user"));
   }
 
   /// Validates `fieldRef` of an environment variable.

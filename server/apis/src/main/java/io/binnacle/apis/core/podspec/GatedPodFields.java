@@ -1,9 +1,9 @@
 package io.binnacle.apis.core.podspec;
 
-import java.util.ArrayList;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.kind.GatedFeature;
 import io.binnacle.apis.kind.GatedFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class GatedPodFields {
   private static final List<GatedFields> ALL =
       List.of(
-          inContainers("ContainerStopSignals", "lifecycle?.stopSignal"),
+          inContainers(FeatureGate.CONTAINER_STOP_SIGNALS.gateName(), "lifecycle?.stopSignal"),
           GatedFields.of(
               FeatureGate.CLUSTER_TRUST_BUNDLE_PROJECTION,
               "volumes.*.projected.sources.*.clusterTrustBundle"),
@@ -22,9 +22,9 @@ public final class GatedPodFields {
           GatedFields.of(FeatureGate.HOSTNAME_OVERRIDE, "hostnameOverride"),
           inContainers(FeatureGate.ENV_FILES.gateName(), "env.*.valueFrom.fileKeyRef"),
           GatedFields.of("EvictionRequestAPI", "evictionResponders"),
-          GatedFields.of("EmptyDirVolumeMode", "volumes.*.emptyDir.mode"),
+          GatedFields.of(FeatureGate.EMPTY_DIR_VOLUME_MODE, "volumes.*.emptyDir.mode"),
           GatedFields.of(
-                  "AtomicWriteVolumeUserFields",
+                  FeatureGate.ATOMIC_WRITE_VOLUME_USER_FIELDS,
                   "configMap.defaultUser",
                   "configMap.items.*.user",
                   "downwardAPI.defaultUser",
@@ -35,14 +35,16 @@ public final class GatedPodFields {
                   "projected.sources.*.*.user",
                   "projected.sources.*.*.items.*.user")
               .below("volumes.*"),
+          inContainers("CgroupNamespacesSupport", "hostCgroupNamespace"),
+          inContainers("CgroupOptions", "securityContext.cgroupOptions"),
           inContainers("VolumeBindMountOptions", "volumeMounts.*.bindMountOptions"),
           inContainers(
-              "GRPCContainerProbeTLS",
+              FeatureGate.GRPC_CONTAINER_PROBE_TLS.gateName(),
               "livenessProbe.grpc.mode",
               "readinessProbe.grpc.mode",
               "startupProbe.grpc.mode"),
           inContainers(
-              "H2CContainerProbe",
+              FeatureGate.H2C_CONTAINER_PROBE.gateName(),
               "livenessProbe.httpGet.protocol",
               "readinessProbe.httpGet.protocol",
               "startupProbe.httpGet.protocol",

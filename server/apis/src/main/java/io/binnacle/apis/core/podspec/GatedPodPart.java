@@ -20,13 +20,13 @@ final class GatedPodPart implements GatedFeature {
   private static final List<String> CONTAINER_LISTS =
       List.of("containers", "initContainers", "ephemeralContainers");
 
-  private final FeatureGate gate;
+  private final String gate;
   private final String[] podSpec;
 
   /// Removes the feature from a specification. One that does not use it stays equal.
   private final UnaryOperator<ObjectValue> removal;
 
-  private GatedPodPart(FeatureGate gate, String podSpec, UnaryOperator<ObjectValue> removal) {
+  private GatedPodPart(String gate, String podSpec, UnaryOperator<ObjectValue> removal) {
     this.gate = gate;
     this.podSpec = podSpec.split("\\.", -1);
     this.removal = removal;
@@ -36,13 +36,21 @@ final class GatedPodPart implements GatedFeature {
   static List<GatedFeature> at(String podSpec) {
     return List.of(
         new GatedPodPart(
-            FeatureGate.CONTAINER_RESTART_RULES, podSpec, GatedPodPart::withoutRestartRules),
-        new GatedPodPart(FeatureGate.IMAGE_VOLUME, podSpec, GatedPodPart::withoutImageVolumes));
+            FeatureGate.CONTAINER_RESTART_RULES.gateName(),
+            podSpec,
+            GatedPodPart::withoutRestartRules),
+        new GatedPodPart(
+            FeatureGate.IMAGE_VOLUME.gateName(), podSpec, GatedPodPart::withoutImageVolumes),
+        // Validation rejects any other network, so that no pod silently loses its isolation.
+        new GatedPodPart(
+            "NetworkIsolatedPods",
+            podSpec,
+            spec -> spec.hasTextAt("Default", "podNetwork") ? spec.without("podNetwork") : spec));
   }
 
   @Override
   public String gate() {
-    return gate.gateName();
+    return gate;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.binnacle.apis.core.podspec;
 
 import static io.binnacle.apis.defaults.ListItems.mapObjects;
+import static io.binnacle.apis.defaults.ListItems.mapObjectsAt;
 import static io.binnacle.apis.defaults.MissingFields.isZero;
 import static io.binnacle.apis.defaults.TypeDefault.computed;
 import static io.binnacle.apis.defaults.TypeDefault.constant;
@@ -8,16 +9,28 @@ import static io.binnacle.apis.defaults.TypeDefault.constant;
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apis.defaults.MissingFields;
 import io.binnacle.apis.defaults.TypeDefault;
+import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The defaults of pods, pod templates, containers and pod volumes.
 public final class PodDefaults {
   private static final List<String> CONTAINER_LISTS = List.of("containers", "initContainers");
+
+  private static final List<String[]> HTTP_ACTIONS =
+      Stream.of(
+              "livenessProbe",
+              "readinessProbe",
+              "startupProbe",
+              "lifecycle.postStart",
+              "lifecycle.preStop")
+          .map(handler -> (handler + ".httpGet").split("\\.", -1))
+          .toList();
 
   private PodDefaults() {}
 
@@ -110,11 +123,20 @@ public final class PodDefaults {
     ObjectValue spec = pod.object("spec").orElse(ObjectValue.empty());
     for (String list : CONTAINER_LISTS) {
       if (!spec.items(list).isEmpty()) {
-        spec = spec.with(list, mapObjects(spec.items(list), PodDefaults::withRequestsFromLimits));
+        spec =
+            spec.with(
+                list,
+                mapObjects(
+                    spec.items(list), container -> withRequestsFromLimits(container, features)));
       }
     }
     if (!FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING.isEnabledIn(features)) {
       spec = PodLevelResources.completeBeforeAdmission(spec);
+    }
+    if (FeatureGate.H2C_CONTAINER_PROBE.isEnabledIn(features)) {
+      for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
+        spec = mapObjectsAt(spec, PodDefaults::withHttpProtocols, list);
+      }
     }
     if (!spec.has("enableServiceLinks")) {
       spec = spec.with("enableServiceLinks", Value.of(true));
@@ -126,13 +148,28 @@ public final class PodDefaults {
     return InitContainerAnnotations.afterDecoding(pod, features).with("spec", withHostPorts(spec));
   }
 
-  private static ObjectValue withRequestsFromLimits(ObjectValue container) {
+  private static ObjectValue withRequestsFromLimits(
+      ObjectValue container, KubernetesFeatures features) {
     Optional<ObjectValue> limits = container.object("resources", "limits");
     if (limits.isEmpty() || limits.get().isEmpty()) {
       return container;
     }
     ObjectValue requests = container.object("resources", "requests").orElse(ObjectValue.empty());
-    return container.withAt(MissingFields.add(requests, limits.get()), "resources", "requests");
+    ObjectValue completed =
+        MissingFields.add(
+            requests, limits.get(), name -> !ResourceRules.isLimitOnly(name, features));
+    return completed.isEmpty() ? container : container.withAt(completed, "resources", "requests");
+  }
+
+  private static ObjectValue withHttpProtocols(ObjectValue container) {
+    ObjectValue result = container;
+    for (String[] path : HTTP_ACTIONS) {
+      Optional<ObjectValue> action = container.object(path).filter(get -> !get.has("protocol"));
+      if (action.isPresent()) {
+        result = result.withAt(action.get().with("protocol", Value.of("HTTP1")), path);
+      }
+    }
+    return result;
   }
 
   /// Sets a missing `hostPort` to `containerPort` for pods on the host's network.

@@ -74,6 +74,7 @@ public final class PodSpecRules {
       checkUserNamespace(spec, options);
     }
     checkHostnameOverride(spec);
+    checkPodNetwork(spec);
     checkNamesAndDeadline(spec);
     checkScheduling(spec, options);
     if (spec.field("overhead").isPresent()) {
@@ -149,6 +150,14 @@ public final class PodSpecRules {
     }
     override.requireMaxLength(MAX_HOSTNAME_OVERRIDE_LENGTH);
     override.check(NameRules::dnsSubdomain);
+  }
+
+  private static void checkPodNetwork(ValidatedField spec) {
+    ValidatedField network = spec.field("podNetwork");
+    network.forbidIfPresent("the NetworkIsolatedPods feature gate is disabled");
+    if (spec.field("hostNetwork").isTrue()) {
+      network.forbidIfPresent("may not be set when hostNetwork is true");
+    }
   }
 
   private static void checkNamesAndDeadline(ValidatedField spec) {

@@ -36,6 +36,7 @@ import java.util.List;
 ///   `allowPrivilegeEscalation` is false
 /// @param allowRestartAllContainers whether sidecars may have restart rules, and rules may restart
 ///   all containers, even if the feature gate is disabled
+/// @param allowLargeInitLimits whether the limits of init containers may exceed those of the pod
 public record PodValidationOptions(
     boolean isPod,
     boolean allowInvalidSelectorValues,
@@ -52,7 +53,8 @@ public record PodValidationOptions(
     boolean allowRestartOnResize,
     boolean allowEmptyImageReference,
     boolean allowSysAdminWithoutEscalation,
-    boolean allowRestartAllContainers) {
+    boolean allowRestartAllContainers,
+    boolean allowLargeInitLimits) {
 
   /// Returns the options for a new pod.
   public static PodValidationOptions forNewPod() {
@@ -91,7 +93,8 @@ public record PodValidationOptions(
         /* allowRestartOnResize= */ false,
         /* allowEmptyImageReference= */ false,
         /* allowSysAdminWithoutEscalation= */ false,
-        /* allowRestartAllContainers= */ false);
+        /* allowRestartAllContainers= */ false,
+        /* allowLargeInitLimits= */ false);
   }
 
   private static PodValidationOptions acceptingInvalidValuesOf(ValidatedField old, boolean isPod) {
@@ -132,7 +135,8 @@ public record PodValidationOptions(
         old.has(VersionChange.STORED_SYS_ADMIN_ALLOWED)
             && Containers.all(spec).stream()
                 .anyMatch(PodValidationOptions::hasSysAdminWithoutEscalation),
-        RestartPolicyRules.needsRestartAllGate(spec));
+        RestartPolicyRules.needsRestartAllGate(spec),
+        !spec.passes(ResourceRequirementRules::checkInitLimits));
   }
 
   private static boolean hasInvalidSelectorValues(ValidatedField term) {

@@ -77,7 +77,7 @@ public final class PodWarnings {
   private void checkPlacement() {
     ValidatedField selector = spec.field("nodeSelector");
     for (String label : selector.keys()) {
-      NodeLabelWarnings.deprecation(label)
+      NodeLabelWarnings.deprecation(label, selector.features())
           .ifPresent(why -> warnings.add(selector.entry(label).path() + ": " + why));
     }
     ValidatedField nodes = spec.field("affinity", "nodeAffinity");
@@ -93,7 +93,7 @@ public final class PodWarnings {
     }
     for (ValidatedField spread : spec.field("topologySpreadConstraints").items()) {
       ValidatedField key = spread.field("topologyKey");
-      NodeLabelWarnings.deprecation(key.text())
+      NodeLabelWarnings.deprecation(key.text(), key.features())
           .ifPresent(why -> warnings.add(key.path() + ": " + key.text() + " is " + why));
       warnOfNullSelector(spread);
     }

@@ -91,7 +91,10 @@ final class ProbeAndLifecycleRules {
         case "exec" -> handler.field("command").requireNonEmpty();
         case "httpGet" -> checkHttpGet(handler);
         case "tcpSocket" -> PortRules.checkNumberOrName(handler.field("port"));
-        case "grpc" -> PortRules.checkNumber(handler.field("port"));
+        case "grpc" -> {
+          PortRules.checkNumber(handler.field("port"));
+          handler.field("mode").checkEnumIfPresent(List.of("Plaintext", "TLS"));
+        }
         default -> checkSleep(handler, gracePeriod);
       }
     }
@@ -107,6 +110,13 @@ final class ProbeAndLifecycleRules {
     for (ValidatedField header : get.field("httpHeaders").items()) {
       String name = header.field("name").text();
       get.field("httpHeaders").checkText(name, Formats::headerName);
+    }
+    ValidatedField protocol = get.field("protocol");
+    protocol.checkEnumIfPresent(List.of("HTTP1", "HTTP2"));
+    if (protocol.is("HTTP2") && !get.field("scheme").is("HTTP")) {
+      protocol.reportInvalidEnum("is only supported with HTTP (H2C)");
+    } else if (protocol.is("HTTP2") && !get.field("host").isEmpty()) {
+      get.field("host").reportInvalid("must be empty when `protocol` is \"HTTP2\"");
     }
   }
 

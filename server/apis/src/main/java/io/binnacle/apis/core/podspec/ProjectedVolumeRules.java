@@ -17,6 +17,7 @@ final class ProjectedVolumeRules {
 
   static void check(ValidatedField volume, PodValidationOptions options) {
     PathRules.checkMode(volume.field("defaultMode"));
+    PathRules.checkOwner(volume.field("defaultUser"));
     Set<String> paths = new HashSet<>();
     CertificateProjectionRules certificates = new CertificateProjectionRules(volume, paths);
     for (ValidatedField source : volume.field("sources").items()) {
@@ -87,5 +88,6 @@ final class ProjectedVolumeRules {
     if (path.requireNonEmpty() && !options.allowInvalidTokenPaths()) {
       PathRules.checkNotReserved(path);
     }
+    PathRules.checkOwner(token.field("user"));
   }
 }

@@ -1,8 +1,10 @@
 package io.binnacle.apis.core.podspec;
 
 import io.binnacle.apimachinery.error.FieldError;
+import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.validation.ValidatedField;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.validation.ResourceRules;
 import io.binnacle.kinds.pod.PodResources;
 import io.binnacle.kinds.pod.ResourceList;
@@ -54,6 +56,12 @@ public final class ResourceRequirementRules {
       ValidatedField request = requests.entry(name);
       ValidatedField limit = limits.entry(name);
       checkAmount(request, name, nameRule);
+      if (ResourceRules.isLimitOnly(name, request.features())) {
+        if (request.passes(entry -> nameRule.accept(entry, name))) {
+          request.reportForbidden(name + " may only be specified in limits, not requests");
+        }
+        continue;
+      }
       if (limit.isPresent()) {
         checkRequestWithinLimit(requests, request, limit, name);
       } else if (!ResourceRules.allowsOvercommit(name)) {
@@ -157,10 +165,23 @@ public final class ResourceRequirementRules {
       resources.field("claims").reportForbidden("claims may not be set for Resources at pod-level");
     }
     check(resources, ResourceRequirementRules::checkPodResourceName, claims, options);
+    if (resources.has(VersionChange.LIMIT_ONLY_RESOURCES)) {
+      resources
+          .field("limits")
+          .entry("pids")
+          .forbidIfPresent("requires the PerPodPIDLimit feature gate");
+    }
     checkSums(spec, resources);
+    if (spec.isEnabled(FeatureGate.POD_LEVEL_RESOURCES_FIX_INIT_CONTAINER_LIMITS)
+        && !options.allowLargeInitLimits()) {
+      checkInitLimits(spec);
+    }
   }
 
   private static void checkPodResourceName(ValidatedField entry, String name) {
+    if (name.equals("pids") && entry.has(VersionChange.LIMIT_ONLY_RESOURCES)) {
+      return;
+    }
     if (ResourceRules.checkName(entry, name)
         && !name.equals("cpu")
         && !name.equals("memory")
@@ -178,22 +199,32 @@ public final class ResourceRequirementRules {
     checkAtLeast(resources.field("limits"), limits.only(hugePages), "limits");
     List<ValidatedField> containers = spec.field("containers").items();
     for (int i = 0; i < containers.size(); i++) {
-      ValidatedField containerLimits = containers.get(i).field("resources", "limits");
-      for (String name : containerLimits.keys()) {
-        ValidatedField limit = resources.field("limits").entry(name);
-        if (limit.isPresent()
-            && ResourceRules.valueOf(containerLimits.entry(name))
-                    .compareTo(ResourceRules.valueOf(limit))
-                > 0) {
-          // Upstream reports this on a path that does not exist in the object.
-          resources
-              .withPath(resources.path() + ".containers[" + i + "][" + name + "].limits")
-              .reportInvalid(
-                  "must be less than or equal to pod limits of "
-                      + ResourceRules.quantityText(limit),
-                  FieldError.quote(ResourceRules.quantityText(containerLimits.entry(name))));
-        }
+      // Upstream reports this on a path that does not exist in the object.
+      String container = resources.path() + ".containers[" + i + "]";
+      ValidatedField own = containers.get(i).field("resources", "limits");
+      for (String name : own.keys()) {
+        checkWithinPodLimit(
+            own.entry(name).withPath(container + "[" + name + "].limits"),
+            resources.field("limits").entry(name));
       }
+    }
+  }
+
+  static void checkInitLimits(ValidatedField spec) {
+    for (ValidatedField container : spec.field("initContainers").items()) {
+      ValidatedField own = container.field("resources", "limits");
+      for (String name : own.keys()) {
+        checkWithinPodLimit(own.entry(name), spec.field("resources", "limits").entry(name));
+      }
+    }
+  }
+
+  private static void checkWithinPodLimit(ValidatedField limit, ValidatedField podLimit) {
+    if (podLimit.isPresent()
+        && ResourceRules.valueOf(limit).compareTo(ResourceRules.valueOf(podLimit)) > 0) {
+      limit.reportInvalid(
+          "must be less than or equal to pod limits of " + ResourceRules.quantityText(podLimit),
+          FieldError.quote(ResourceRules.quantityText(limit)));
     }
   }
 

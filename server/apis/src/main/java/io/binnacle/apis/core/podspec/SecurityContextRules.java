@@ -105,6 +105,12 @@ public final class SecurityContextRules {
     if (type.requireNonEmpty("type is required when seccompProfile is set")) {
       type.requireOneOf(PROFILE_TYPES);
     }
+    profile
+        .field("oci")
+        .ifPresent(
+            oci ->
+                oci.reportInvalid(
+                    "may only be specified when `type` is \"OCI\"", ValidatedField.NO_VALUE));
     if (!type.is("Localhost")) {
       if (path.isPresent()) {
         path.reportInvalid(

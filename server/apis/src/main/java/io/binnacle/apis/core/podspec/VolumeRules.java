@@ -134,10 +134,17 @@ final class VolumeRules {
         if (ResourceRules.valueOf(limit).signum() < 0) {
           limit.reportForbidden("SizeLimit field must be a valid resource quantity");
         }
+        long mode = source.field("mode").integer().orElse(0);
+        if (mode < 0 || mode > 01777) {
+          source
+              .field("mode")
+              .reportInvalid("must be a number between 0 and 01777 (octal), both inclusive");
+        }
       }
       case "secret", "configMap" -> {
         source.field(kind.equals("secret") ? "secretName" : "name").requireNonEmpty();
         PathRules.checkMode(source.field("defaultMode"));
+        PathRules.checkOwner(source.field("defaultUser"));
         source.field("items").items().forEach(PathRules::checkKeyToPath);
       }
       case "persistentVolumeClaim" -> source.field("claimName").requireNonEmpty();

@@ -50,7 +50,10 @@ public final class ReplicationControllerKind {
         .rules(new ReplicationControllerRules())
         .warnings(
             new WorkloadWarnings(
-                /* namesPods= */ true, /* checksOldTemplate= */ true, List.of("spec")))
+                /* namesPods= */ true,
+                /* checksOldTemplate= */ !VersionChange.REPLICATION_WARNINGS_OF_NEW_TEMPLATE.isIn(
+                    features),
+                List.of("spec")))
         .fieldLabels(FieldLabels.of("metadata.name", "metadata.namespace", "status.replicas"))
         .table(
             ReplicationControllerKind.class,

@@ -6,8 +6,10 @@ import io.binnacle.spi.value.ObjectValue;
 import java.util.List;
 
 /// Hides the `internalTrafficPolicy` of an ExternalName Service from readers. As upstream, it is
-/// stored, has a field manager, and returns when a patch changes the type.
-record HiddenTrafficPolicy() implements HiddenField {
+/// stored and has a field manager.
+///
+/// @param isDroppedByUpdate if false, the field returns when a patch changes the type
+record HiddenTrafficPolicy(boolean isDroppedByUpdate) implements HiddenField {
   @Override
   public List<String> path() {
     return List.of("spec", "internalTrafficPolicy");
@@ -25,6 +27,6 @@ record HiddenTrafficPolicy() implements HiddenField {
 
   @Override
   public boolean isVisibleToUpdate(ObjectValue served) {
-    return Services.isExternalName(served);
+    return !isDroppedByUpdate && Services.isExternalName(served);
   }
 }

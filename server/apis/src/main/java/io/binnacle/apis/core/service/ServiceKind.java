@@ -11,6 +11,7 @@ import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.table.HumanDuration;
 import io.binnacle.apimachinery.table.PrintedObject;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.apis.kind.ApiDependencies;
 import io.binnacle.apis.kind.FieldLabels;
 import io.binnacle.apis.kind.KindBuilder;
@@ -53,7 +54,8 @@ public final class ServiceKind {
             FeatureGate.RELAXED_SERVICE_NAME_VALIDATION.isEnabledIn(features)
                 ? ObjectNameRule.DNS_LABEL
                 : ObjectNameRule.DNS_1035_LABEL)
-        .hidden(new HiddenTrafficPolicy())
+        .hidden(
+            new HiddenTrafficPolicy(VersionChange.TRAFFIC_POLICY_DROPPED_ON_READ.isIn(features)))
         .rules(new ServiceRules())
         .warnings(new ServiceWarnings())
         .fieldLabels(

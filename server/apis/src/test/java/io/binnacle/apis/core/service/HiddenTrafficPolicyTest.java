@@ -19,7 +19,8 @@ class HiddenTrafficPolicyTest {
   private static final Bytes STORED =
       Bytes.utf8("{\"spec\":{\"type\":\"ExternalName\",\"internalTrafficPolicy\":\"Local\"}}");
 
-  private final StorageConversion policy = HiddenFields.of(List.of(new HiddenTrafficPolicy()));
+  private final StorageConversion policy =
+      HiddenFields.of(List.of(new HiddenTrafficPolicy(/* isDroppedByUpdate= */ false)));
 
   @Test
   void theStoredPolicyIsHiddenFromReadersButNotFromUpdates() {

@@ -19,20 +19,20 @@ class KubernetesVersionCommandsTest {
   void listsTheVersions() {
     assertThat(output("kubernetes", "versions"))
         .startsWith("VERSION RELEASE DEFAULT LATEST ")
-        .contains(" 1.36 v1.36.8 true false ");
+        .contains(" 1.37 v1.37.3 true false ");
     assertThat(output("kubernetes", "versions", "-o", "json"))
-        .contains("{ \"version\": \"1.36\", \"release\": \"v1.36.8\", \"default\": true,");
+        .contains("{ \"version\": \"1.37\", \"release\": \"v1.37.3\", \"default\": true,");
   }
 
   @Test
   void listsTheGatesOfTheDefaultVersion() {
-    assertThat(output("kubernetes", "gates", "--feature-gates=HPAScaleToZero=true"))
+    assertThat(output("kubernetes", "gates", "--feature-gates=HPAScaleToZero=false"))
         .startsWith("NAME STAGE DEFAULT ENABLED LOCKED SUPPORT ")
         .contains(
-            " HPAScaleToZero ALPHA false true false implemented ",
+            " HPAScaleToZero BETA true false false implemented ",
             " WatchList BETA true true false fixed ",
-            " MemoryQoS ALPHA false false false irrelevant ")
-        .doesNotContain("HPAGeneration");
+            " EventedPLEG ALPHA false false false irrelevant ")
+        .doesNotContain("PodLevelResourcesFixInitContainerLimits");
   }
 
   @Test
