@@ -222,7 +222,7 @@ def test_a_marker_replaces_the_flags_and_adds_manifests(pytester: pytest.Pyteste
 
         @pytest.mark.binnacle(manifests=["one.yaml"], flags=["--kubernetes-version=1.36"])
         def test_marked(control_plane):
-            assert (take_secrets(), control_plane.kubernetes_version) == (["all", "one"], "1.37")
+            assert (take_secrets(), control_plane.kubernetes_version) == (["all", "one"], "1.36")
 
         @pytest.mark.parametrize("run", [1, 2])
         def test_unmarked(control_plane, run):

@@ -24,7 +24,11 @@ class EnvtestIT {
   /// no AOT cache: the process for that would outlive the test, and write to the user's cache
   /// folder.
   static final Map<String, String> VARIABLES =
-      Map.of("GOFLAGS", "-trimpath -vet=off", "BINNACLE_FAST_START", "false");
+      Map.of(
+          "GOFLAGS",
+          System.getenv().getOrDefault("GOFLAGS", "") + " -trimpath -vet=off",
+          "BINNACLE_FAST_START",
+          "false");
 
   @TempDir static Path folder;
   private static EnvtestAssets assets;

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.FULL)
 class GoTestPackageIT {
   private static final Path PACKAGE = Checkout.resolve("kits/clients/go");
-  private static final List<String> GO_TEST = List.of("go", "test", "-count=1", "-v");
+
+  /// With `-trimpath` and without vet, the libraries that other tests have compiled are not read
+  /// again.
+  private static final List<String> GO_TEST =
+      List.of("go", "test", "-trimpath", "-vet=off", "-count=1", "-v");
 
   @TempDir private Path directory;
 
