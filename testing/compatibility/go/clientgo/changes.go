@@ -324,7 +324,7 @@ func discoverKinds(_ context.Context, e environment) error {
 		}
 	}
 	return first(
-		expect(version.Major == "1" && version.Minor == "36", "version %s.%s", version.Major, version.Minor),
+		expect(version.Major == "1" && version.Minor == "37", "version %s.%s", version.Major, version.Minor),
 		expect(len(groups) > 15, "%d groups", len(groups)),
 		expect(found["apps/v1/deployments"].Namespaced, "apps/v1/deployments: %+v", found["apps/v1/deployments"]),
 		expect(!found["v1/nodes"].Namespaced && found["v1/nodes"].Kind == "Node", "v1/nodes: %+v", found["v1/nodes"]),

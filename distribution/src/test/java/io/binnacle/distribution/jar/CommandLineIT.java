@@ -27,7 +27,7 @@ class CommandLineIT {
     assertThat(ended.status()).isZero();
     assertThat(ended.out())
         .matches(
-            "binnacle \\d+\\.\\d+\\.\\d+\\S* \\(Kubernetes 1\\.36, SPI 2\\.0, Java 2[5-9].*\\)\\n");
+            "binnacle \\d+\\.\\d+\\.\\d+\\S* \\(Kubernetes 1\\.37, SPI 2\\.0, Java 2[5-9].*\\)\\n");
   }
 
   record Mistake(List<String> arguments, String complaint) {}

@@ -201,11 +201,11 @@ class EnvtestCommandIT {
   @Test
   void controlPlanesOfOneHostServeDifferentVersions() throws Exception {
     String rules = "/apis/resource.k8s.io/v1/devicetaintrules";
-    Program newer = apiServer(directory, etcd(), "--emulated-version=1.37");
+    Program older = apiServer(directory, etcd(), "--emulated-version=1.36");
     Program usual = apiServer(directory, etcd());
 
-    assertThat(status(newer.awaitHealthy("/readyz").url() + rules)).isEqualTo(200);
-    assertThat(status(usual.awaitHealthy("/readyz").url() + rules)).isEqualTo(404);
+    assertThat(status(older.awaitHealthy("/readyz").url() + rules)).isEqualTo(404);
+    assertThat(status(usual.awaitHealthy("/readyz").url() + rules)).isEqualTo(200);
   }
 
   @Test

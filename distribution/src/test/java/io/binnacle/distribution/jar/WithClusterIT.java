@@ -146,7 +146,7 @@ class WithClusterIT {
     assertThat(second.token()).isNotEqualTo(first.token());
     assertThat(second.call("GET", "").objects("items"))
         .singleElement()
-        .matches(cluster -> cluster.hasTextAt("1.37", "kubernetesVersion"));
+        .matches(cluster -> cluster.hasTextAt("1.36", "kubernetesVersion"));
 
     assertThat(errors).content().doesNotContain(" INFO ", " WARN ", " ERROR ");
     assertThat(Files.readAllLines(errors))

@@ -254,7 +254,7 @@ class ApiAggregatorTest {
     registerAndAwait();
     eventually("the resources are known", () -> aggregated().contains("\"resource\":\"toys\""));
     assertThat(aggregated()).contains("\"name\":\"toys.example.com\"").doesNotContain("Stale");
-    assertThat(groups()).endsWith("flowcontrol.apiserver.k8s.io", "toys.example.com");
+    assertThat(groups()).endsWith("storagemigration.k8s.io", "toys.example.com");
     assertThat(server.get("/apis/toys.example.com").body().text("preferredVersion", "groupVersion"))
         .contains("toys.example.com/v1");
     eventually(

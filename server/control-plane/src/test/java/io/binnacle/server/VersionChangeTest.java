@@ -4,10 +4,12 @@ import static io.binnacle.testing.Polling.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.cluster.release.ClusterVersion;
 import io.binnacle.cluster.release.PluginBuild;
 import io.binnacle.cluster.release.ServerVersions;
 import io.binnacle.cluster.release.VersionRecord;
+import io.binnacle.server.options.ServerOptions;
 import io.binnacle.spi.storage.Commit;
 import io.binnacle.spi.storage.ReadOptions;
 import io.binnacle.spi.value.Bytes;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades and rollbacks on servers that share a store.
+/// Upgrades and rollbacks on servers that share a store, which begins with 1.36.
 @Tag(Tier.FULL)
 @Timeout(120)
 class VersionChangeTest {
@@ -61,7 +63,10 @@ class VersionChangeTest {
         Files.copy(firstKeys.resolve(file), keys.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
       }
     }
-    MemberServer server = new MemberServer(member, Files.createDirectories(directory));
+    ServerOptions options =
+        SharedStorePlugin.options(Files.createDirectories(directory), member)
+            .withKubernetes(BuiltInApis.of(KubernetesRelease.of("1.36").defaults()));
+    MemberServer server = new MemberServer(member, options);
     servers.put(name, server);
     return server.ready();
   }

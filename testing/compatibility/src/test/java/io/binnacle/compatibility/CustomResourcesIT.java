@@ -2,6 +2,7 @@ package io.binnacle.compatibility;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
+import io.binnacle.distribution.server.Served;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
 import java.net.URI;
@@ -13,14 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /// Sends requests about definitions and custom resources, and compares the responses with those
-/// recorded from kube-apiserver. Both are in the tables of `custom-resources`, whose README
+/// recorded from kube-apiserver 1.36. Both are in the tables of `custom-resources`, whose README
 /// explains them.
-@ExtendWith(ServerPool.Resolver.class)
 @Tag(Tier.FULL)
 @Tag(Suite.CLIENTS)
 class CustomResourcesIT {
@@ -28,12 +27,14 @@ class CustomResourcesIT {
 
   @ParameterizedTest
   @Arrangements(usual = "memory", external = true)
-  void respondsAsKubeApiserverDoes(Arrangement arrangement, ServerPool servers) throws Exception {
+  void respondsAsKubeApiserverDoes(Arrangement arrangement) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(GoProgram.RESPONSES.path().toString());
     command.addAll(tables());
-    String kubeconfig = servers.of(arrangement).kubeconfig().toString();
-    Cases.atLeast(420).pass(command, folder, Map.of("KUBECONFIG", kubeconfig));
+    try (Served server = arrangement.start(folder, "--kubernetes-version=1.36")) {
+      Cases.atLeast(420)
+          .pass(command, folder, Map.of("KUBECONFIG", server.kubeconfig().toString()));
+    }
   }
 
   private static List<String> tables() throws Exception {

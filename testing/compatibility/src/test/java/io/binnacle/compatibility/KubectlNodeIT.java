@@ -203,7 +203,8 @@ class KubectlNodeIT extends KubectlTest {
         "-f",
         "-");
     String service = "/api/v1/" + in + "/services/s:80/proxy/x";
-    assertThat(kubectl.fails("get", "--raw", service)).contains("services \"s\" not found");
+    assertThat(kubectl.fails("get", "--raw", service))
+        .contains("no endpoints available for service \"s\"");
     kubectl.okWith(
         """
         apiVersion: v1

@@ -29,33 +29,46 @@ class StoreVersionTest {
     Path original = scratch.resolve("original");
     Path restored = scratch.resolve("restored");
     String backup = scratch.resolve("backup").toString();
-    try (ServerHere server = ServerHere.start(original, "--kubernetes-version", "1.37")) {
-      assertThat(minorVersion(server)).isEqualTo("37");
+    try (ServerHere server = ServerHere.start(original, "--kubernetes-version", "1.38")) {
+      assertThat(minorVersion(server)).isEqualTo("38");
       assertThat(ServerHere.run("status", "--data-dir=" + original))
-          .contains("serves:   Kubernetes 1.37\n");
+          .contains("serves:   Kubernetes 1.38\n");
       ServerHere.run("backup", backup, "--data-dir", original.toString(), "--include-keys=false");
     }
     ServerHere.run("restore", backup, "--data-dir", restored.toString());
     Files.move(original.resolve("pki"), restored.resolve("pki"));
 
-    // Only 1.37 has this gate, and nothing in the directory shows the version yet.
-    try (ServerHere server = ServerHere.start(restored, "--feature-gates", "HPAGeneration=false")) {
-      assertThat(minorVersion(server)).isEqualTo("37");
+    // Only 1.38 has this gate, and nothing in the directory shows the version yet.
+    try (ServerHere server =
+        ServerHere.start(
+            restored, "--feature-gates", "PodLevelResourcesFixInitContainerLimits=false")) {
+      assertThat(minorVersion(server)).isEqualTo("38");
       assertThat(ServerHere.run("status", "--data-dir=" + restored, "-o", "json"))
-          .contains("\"HPAGeneration=false\"");
+          .contains("\"PodLevelResourcesFixInitContainerLimits=false\"");
     }
-    assertThat(restored.resolve("kubernetes-version")).hasContent("1.37\n");
+    assertThat(restored.resolve("kubernetes-version")).hasContent("1.38\n");
   }
 
   @Test
   void neitherTheFlagNorAStaleHintChangesAnExistingCluster() throws Exception {
     Path hint = scratch.resolve("kubernetes-version");
-    ServerHere.start(scratch, "--store", "h2").close();
+    ServerHere.start(scratch, "--store", "h2", "--kubernetes-version", "1.36").close();
     Files.writeString(hint, "1.37\n");
 
     assertThatThrownBy(() -> ServerHere.start(scratch, "--kubernetes-version", "1.37").close())
         .hasMessageContaining("--kubernetes-version: is 1.37, but the cluster has Kubernetes 1.36");
-    assertThat(hint).doesNotExist();
+    assertThat(hint).hasContent("1.36\n");
+  }
+
+  /// Earlier releases wrote neither a record nor a hint for their default.
+  @Test
+  void aClusterWithoutARecordDoesNotFollowTheDefault() throws Exception {
+    ServerHere.start(scratch, "--store", "h2", "--kubernetes-version", "1.36").close();
+    Files.delete(scratch.resolve("kubernetes-version"));
+
+    try (ServerHere server = ServerHere.start(scratch)) {
+      assertThat(minorVersion(server)).isEqualTo("36");
+    }
   }
 
   @Test

@@ -117,7 +117,7 @@ final class DependentObjects {
   }
 
   private void checkDeployment(Subject self, Deployment deployment) throws ApiFailure {
-    DeploymentPreview preview = new DeploymentPreview(deployment);
+    DeploymentPreview preview = new DeploymentPreview(deployment, catalog.features().version());
     minAvailable = preview.minAvailable();
     Subject subject =
         self.dependent("ReplicaSets", "").postponedIf(deployment.spec().paused(), RESUMED);

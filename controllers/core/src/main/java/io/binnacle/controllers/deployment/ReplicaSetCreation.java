@@ -51,7 +51,7 @@ final class ReplicaSetCreation {
   Outcome create(Deployment deployment, int size, long revision) throws SpiException {
     Deployment owner = deployment;
     while (true) {
-      ReplicaSet replicaSet = replicaSetOf(owner, size, revision);
+      ReplicaSet replicaSet = replicaSetOf(owner, size, revision, version);
       try {
         ReplicaSet created = client.create(replicaSet);
         control.recordScaling(created, 0, size);
@@ -79,7 +79,8 @@ final class ReplicaSetCreation {
   }
 
   /// Returns a ReplicaSet whose name depends only on the template and on `status.collisionCount`.
-  static ReplicaSet replicaSetOf(Deployment deployment, int size, long revision) {
+  static ReplicaSet replicaSetOf(
+      Deployment deployment, int size, long revision, KubernetesVersion version) {
     DeploymentSpec spec = deployment.spec();
     OptionalLong collisions =
         deployment.status().collisionCount().stream().mapToLong(count -> count).findAny();
@@ -104,7 +105,8 @@ final class ReplicaSetCreation {
                     .withSelector(spec.selector().withMatchLabels(selected))
                     .withTemplate(spec.template().withMetadata(meta -> meta.withLabels(labels))));
     return Revisions.withReplicas(
-        Revisions.withRevision(replicaSet, deployment, revision), RolloutLimits.of(deployment));
+        Revisions.withRevision(replicaSet, deployment, revision, version),
+        RolloutLimits.of(deployment));
   }
 
   private Deployment withProgress(
@@ -134,7 +136,7 @@ final class ReplicaSetCreation {
         collisions == 1
             ? Deployment.of(deployment.json().withoutAt("status", "collisionCount"))
             : deployment.withStatus(status -> status.withCollisionCount(collisions - 1));
-    return findOwn(deployment, replicaSetOf(earlier, 0, 0))
+    return findOwn(deployment, replicaSetOf(earlier, 0, 0, version))
         .filter(other -> ReplicaSets.withoutHash(other.spec().template()).json().equals(kept))
         .isPresent();
   }

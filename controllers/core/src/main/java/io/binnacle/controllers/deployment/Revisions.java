@@ -1,5 +1,7 @@
 package io.binnacle.controllers.deployment;
 
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.views.ApiObject;
 import io.binnacle.views.apps.v1.Deployment;
 import io.binnacle.views.apps.v1.ReplicaSet;
@@ -32,6 +34,12 @@ final class Revisions {
           DESIRED_REPLICAS,
           MAX_REPLICAS,
           Rollback.ANNOTATION);
+
+  private static final Set<String> OF_DELEGATION =
+      Set.of(
+          "scheduling.k8s.io/workload-name",
+          "scheduling.k8s.io/group-template-name",
+          "scheduling.k8s.io/parent-compositepodgroup");
 
   static final Comparator<ReplicaSet> ORDER =
       Comparator.comparingLong(Revisions::of).thenComparing(ReplicaSets.BY_AGE);
@@ -68,8 +76,9 @@ final class Revisions {
 
   /// Returns a ReplicaSet with the annotations of its Deployment, and with `revision` unless its
   /// own is higher.
-  static ReplicaSet withRevision(ReplicaSet replicaSet, Deployment deployment, long revision) {
-    ReplicaSet marked = copyAnnotations(deployment, replicaSet);
+  static ReplicaSet withRevision(
+      ReplicaSet replicaSet, Deployment deployment, long revision, KubernetesVersion version) {
+    ReplicaSet marked = copyAnnotations(deployment, replicaSet, version);
     long before = of(replicaSet);
     if (before >= revision) {
       return marked;
@@ -102,11 +111,12 @@ final class Revisions {
         .withAnnotation(MAX_REPLICAS, Integer.toString(limits.maxPods()));
   }
 
-  /// Returns an object with the annotations of another, except those in [#NOT_SHARED].
-  static <T extends ApiObject<T>> T copyAnnotations(ApiObject<?> from, T to) {
+  /// Returns an object with the shared annotations of another.
+  static <T extends ApiObject<T>> T copyAnnotations(
+      ApiObject<?> from, T to, KubernetesVersion version) {
     T copy = to;
     for (Map.Entry<String, String> annotation : from.annotations().entrySet()) {
-      if (!NOT_SHARED.contains(annotation.getKey())) {
+      if (isShared(annotation.getKey(), version)) {
         copy = copy.withAnnotation(annotation.getKey(), annotation.getValue());
       }
     }
@@ -114,9 +124,15 @@ final class Revisions {
   }
 
   /// Returns a Deployment without the annotations that [#copyAnnotations] copies.
-  static Deployment withoutSharedAnnotations(Deployment deployment) {
+  static Deployment withoutSharedAnnotations(Deployment deployment, KubernetesVersion version) {
     Map<String, String> kept = new LinkedHashMap<>(deployment.annotations());
-    kept.keySet().retainAll(NOT_SHARED);
+    kept.keySet().removeIf(key -> isShared(key, version));
     return deployment.withMetadata(metadata -> metadata.withAnnotations(kept));
+  }
+
+  private static boolean isShared(String annotation, KubernetesVersion version) {
+    return !NOT_SHARED.contains(annotation)
+        && !(OF_DELEGATION.contains(annotation)
+            && VersionChange.DELEGATION_ANNOTATIONS_NOT_COPIED.isIn(version));
   }
 }

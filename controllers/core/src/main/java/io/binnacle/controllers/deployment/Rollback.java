@@ -53,7 +53,8 @@ record Rollback(Deployment deployment, EventType type, String reason, String mes
     }
     PodTemplateSpec template = ReplicaSets.withoutHash(target.get().spec().template());
     Deployment restored =
-        Revisions.copyAnnotations(target.get(), Revisions.withoutSharedAnnotations(withoutRequest))
+        Revisions.copyAnnotations(
+                target.get(), Revisions.withoutSharedAnnotations(withoutRequest, version), version)
             .withSpec(spec -> spec.withTemplate(template));
     return new Rollback(
         restored,

@@ -140,7 +140,8 @@ final class Rollout {
     }
     ReplicaSet current = replicaSets.current().get();
     ReplicaSet marked =
-        Revisions.withRevision(current, stored, Revisions.latest(replicaSets.old()) + 1)
+        Revisions.withRevision(
+                current, stored, Revisions.latest(replicaSets.old()) + 1, features.version())
             .withSpec(spec -> spec.withMinReadySeconds(stored.spec().minReadySeconds()));
     if (!marked.equals(current)) {
       marked = client.update(marked);

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,5 +228,28 @@ class MetricEvaluationTest {
                     autoscaler, evaluation(List.of()), 2, status, new TypedClient(api.client()))
                 .failure())
         .contains("first error is: failed to get " + message.replace("SELECTOR", EMPTY_SELECTOR));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, 510", "1.38, 500"})
+  void aPodLevelRequestLacksTheOverheadSince138(String version, long milliCpu) throws SpiException {
+    Pod pod =
+        Pod.of(
+            TestCluster.parse(
+                "{metadata: {name: a}, spec: {resources: {requests: {cpu: 500m}}, overhead: {cpu: 10m}}}"));
+
+    assertThat(PodRequests.of(List.of(pod), "cpu", "", KubernetesRelease.of(version).version()))
+        .containsEntry("a", milliCpu);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, 1", "1.38, 0"})
+  void aPodThatHasSucceededHasNoSampleSince138(String version, int samples) {
+    Pod pod = Pod.of(TestCluster.parse("{metadata: {name: a}, status: {phase: Succeeded}}"));
+
+    assertThat(
+            Sample.of(
+                List.of(pod), Map.of(), (_, _) -> true, KubernetesRelease.of(version).version()))
+        .hasSize(samples);
   }
 }

@@ -32,7 +32,7 @@ class DeviceTaintRulesTest {
   static void start() throws Exception {
     cluster =
         TestCluster.start(
-            directory, KubernetesRelease.of("1.37").defaults(), "device-taint-eviction-controller");
+            directory, KubernetesRelease.of("1.38").defaults(), "device-taint-eviction-controller");
   }
 
   @AfterAll
@@ -210,5 +210,17 @@ class DeviceTaintRulesTest {
     assertThat(isDeleted("running")).isFalse();
     assertThat(progress("closed"))
         .isEqualTo("False OtherEffect: Eviction only happens for the NoExecute effect.");
+  }
+
+  @Test
+  void aTolerationWithoutAnEffectPreventsEviction() {
+    createUser("tolerant", "any-effect", "{operator: Exists}");
+    createUser("intolerant", "any-effect", "");
+
+    createRule("any-effect", "NoExecute");
+    cluster.advance(STATUS_PERIOD);
+
+    assertThat(isDeleted("intolerant")).isTrue();
+    assertThat(isDeleted("tolerant")).isFalse();
   }
 }

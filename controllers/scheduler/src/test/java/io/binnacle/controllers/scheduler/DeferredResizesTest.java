@@ -11,6 +11,7 @@ import io.binnacle.testing.Tier;
 import io.binnacle.views.core.v1.Node;
 import io.binnacle.views.core.v1.Pod;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +30,11 @@ class DeferredResizesTest {
   @BeforeAll
   static void start() throws Exception {
     cluster = TestCluster.start(directory, KubernetesRelease.of("1.38").defaults(), "scheduler");
+    for (int priority : List.of(1, 2, 10)) {
+      cluster.create(
+          new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"),
+          "{metadata: {name: level-%d}, value: %d}".formatted(priority, priority));
+    }
   }
 
   @AfterAll
@@ -46,7 +52,7 @@ class DeferredResizesTest {
   private static void addPod(String name, String node, int priority, int cpu) {
     cluster.create(
         PODS,
-        "{metadata: {name: %s}, spec: {nodeName: %s, priority: %d, containers: [{name: c, image: i, resources: {requests: {cpu: %d}}}]}}"
+        "{metadata: {name: %s}, spec: {nodeName: %s, priorityClassName: level-%d, containers: [{name: c, image: i, resources: {requests: {cpu: %d}}}]}}"
             .formatted(name, node, priority, cpu));
   }
 

@@ -55,7 +55,7 @@ class DevicesTest {
       scheduling.createPod("second", "1", claim("two"));
       scheduling.awaitMessage(
           "second",
-          "0/2 nodes are available: 2 cannot allocate all claims. still not schedulable,"
+          "0/2 nodes are available: 2 cannot allocate all claims."
               + " preemption: 0/2 nodes are available: 2 Preemption is not helpful for"
               + " scheduling.");
       cluster.delete(Pod.TYPE.resource(), "first", "gracePeriodSeconds: 0");
@@ -346,8 +346,10 @@ class DevicesTest {
 
       scheduling.awaitMessage(
           "first",
-          "running \"DynamicResources\" filter plugin: claim default/one: selector #0: CEL runtime"
-              + " error: no such key: healthy");
+          "running \"DynamicResources\" filter plugin: claim default/one: selector #0 on device"
+              + " gpu.example.com/b/small: CEL runtime error: no such key: healthy. consider using CEL"
+              + " optional chaining (.? followed by orValue()) or guarding the check with has() for"
+              + " optional fields");
     }
   }
 

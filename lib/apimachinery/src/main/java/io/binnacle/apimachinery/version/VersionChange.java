@@ -383,6 +383,8 @@ public enum VersionChange {
   HPA_POD_LEVEL_REQUEST_ONLY(1, 38),
   /// The conditions of an HPA do not call an object metric with an average an external one.
   HPA_OBJECT_AVERAGE_NAMED(1, 38),
+  /// A ReplicaSet does not get the annotations that name the Workload of its Deployment.
+  DELEGATION_ANNOTATIONS_NOT_COPIED(1, 38),
 
   // Networking
 

@@ -10,6 +10,7 @@ import io.binnacle.spi.value.Value;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,5 +64,20 @@ class PodEvaluatorTest {
     return ObjectValue.of("name", Value.of(container))
         .withAt(Value.of(cpu), "resources", "requests", "cpu")
         .withAt(Value.of(cpu), "resources", "limits", "cpu");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"37, ''", "38, 'must specify requests.memory for: a'"})
+  void aPodLevelRequestCoversOnlyItsOwnResourceSince138(int minor, String error) {
+    ObjectValue pod =
+        ObjectValue.empty()
+            .withAt(Value.of("1"), "spec", "resources", "requests", "cpu")
+            .withAt(ListValue.of(ObjectValue.of("name", Value.of("a"))), "spec", "containers");
+
+    assertThat(
+            evaluator(minor)
+                .constraintError(List.of("requests.cpu", "requests.memory"), pod)
+                .orElse(""))
+        .isEqualTo(error);
   }
 }

@@ -38,7 +38,7 @@ class Fabric8ObjectsIT extends Fabric8Test {
   @Test
   void returnsTheVersion() {
     assertThat(client.getKubernetesVersion().getMajor()).isEqualTo("1");
-    assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("36");
+    assertThat(client.getKubernetesVersion().getMinor()).isEqualTo("37");
   }
 
   @Test

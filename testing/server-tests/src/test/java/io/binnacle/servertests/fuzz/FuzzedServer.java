@@ -1,6 +1,8 @@
 package io.binnacle.servertests.fuzz;
 
 import io.binnacle.apimachinery.codec.JsonReader;
+import io.binnacle.apimachinery.features.KubernetesRelease;
+import io.binnacle.apis.BuiltInApis;
 import io.binnacle.apis.token.TokenSettings;
 import io.binnacle.kernel.exchange.RawRequest;
 import io.binnacle.kernel.exchange.Response;
@@ -50,24 +52,31 @@ public final class FuzzedServer implements AutoCloseable {
 
   /// @param morePlugins more plugins of admission
   public FuzzedServer(Path directory, String... morePlugins) throws Exception {
+    this(KubernetesRelease.DEFAULT, directory, morePlugins);
+  }
+
+  public FuzzedServer(KubernetesRelease release, Path directory, String... morePlugins)
+      throws Exception {
     store = FuzzPlugin.storeOf(directory.resolve("store"));
     plugins =
         PluginRegistry.load(FuzzPlugin.loader(directory), Optional.empty(), PluginSections.NONE);
     server =
         BinnacleServer.start(
             TestServerOptions.of(
-                directory,
-                new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
-                CertificateOptions.none(),
-                ExtensionChoice.of(ExtensionPoint.STORAGE, FuzzPlugin.NAME, "test"),
-                List.of(ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, FuzzPlugin.NAME, "test")),
-                List.of(
-                    ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, FuzzPlugin.NAME, "test"),
-                    ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
-                Stream.concat(ADMISSION.stream(), Stream.of(morePlugins))
-                    .map(name -> ExtensionChoice.of(ExtensionPoint.ADMISSION, name, "test"))
-                    .toList(),
-                ControllerOptions.none()),
+                    directory,
+                    new TokenSettings(List.of("https://here"), List.of("https://here"), 0),
+                    CertificateOptions.none(),
+                    ExtensionChoice.of(ExtensionPoint.STORAGE, FuzzPlugin.NAME, "test"),
+                    List.of(
+                        ExtensionChoice.of(ExtensionPoint.AUTHENTICATION, FuzzPlugin.NAME, "test")),
+                    List.of(
+                        ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, FuzzPlugin.NAME, "test"),
+                        ExtensionChoice.of(ExtensionPoint.AUTHORIZATION, "rbac", "test")),
+                    Stream.concat(ADMISSION.stream(), Stream.of(morePlugins))
+                        .map(name -> ExtensionChoice.of(ExtensionPoint.ADMISSION, name, "test"))
+                        .toList(),
+                    ControllerOptions.none())
+                .withKubernetes(BuiltInApis.of(release.defaults())),
             plugins);
   }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Sends the requests in each folder's `requests.yaml` to a whole server, and compares its answers
-/// with those of kube-apiserver.
+/// with those of kube-apiserver 1.36.
 @Tag(Tier.FULL)
 class PodAdmissionTest {
   private static final Pattern METRIC = Pattern.compile("(?m)^(pod_security_\\w+)\\{(.*)} (\\d+)$");
@@ -53,7 +53,8 @@ class PodAdmissionTest {
             List.of(
                 "--admission-control-config-file=" + file(folder + "/admission.yaml"),
                 "--enable-admission-plugins=" + (enabled == null ? "" : enabled),
-                "--disable-admission-plugins=ServiceAccount"))) {
+                "--disable-admission-plugins=ServiceAccount",
+                "--kubernetes-version=1.36"))) {
       for (Value item : table.items("requests")) {
         ObjectValue request = (ObjectValue) item;
         answers

@@ -2,6 +2,7 @@ package io.binnacle.servertests.policy;
 
 import io.binnacle.apimachinery.codec.JsonReader;
 import io.binnacle.apimachinery.codec.JsonWriter;
+import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.kernel.exchange.Headers;
 import io.binnacle.kernel.exchange.Query;
 import io.binnacle.kernel.exchange.RawRequest;
@@ -26,7 +27,8 @@ final class PolicyApi implements AutoCloseable {
   private final FuzzedServer server;
 
   PolicyApi(Path directory) throws Exception {
-    server = new FuzzedServer(directory);
+    // The tables were recorded from this version.
+    server = new FuzzedServer(KubernetesRelease.of("1.36"), directory);
   }
 
   /// What came back.

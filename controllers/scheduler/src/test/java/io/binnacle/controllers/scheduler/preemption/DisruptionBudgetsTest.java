@@ -35,4 +35,14 @@ class DisruptionBudgetsTest {
     assertThat(budgets.violatedBy(List.of(pod("first", "a: x, b: x"), pod("second", "b: x"))))
         .containsExactlyInAnyOrder(violating.split(" ", -1));
   }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, 0", "1.38, 1"})
+  void anEmptySelectorProtectsAllPodsSince138(String version, int violations) {
+    PodDisruptionBudget budget = PodDisruptionBudget.of(TestCluster.parse("spec: {selector: {}}"));
+    DisruptionBudgets budgets =
+        new DisruptionBudgets(List.of(budget), KubernetesRelease.of(version).version());
+
+    assertThat(budgets.violatedBy(List.of(pod("first", "a: x")))).hasSize(violations);
+  }
 }

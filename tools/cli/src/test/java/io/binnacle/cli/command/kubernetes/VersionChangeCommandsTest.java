@@ -68,7 +68,7 @@ class VersionChangeCommandsTest {
       assertThat(run("status").out()).contains("The cluster's version is 1.37.");
 
       assertThat(run(rollback + " --yes").out()).contains("version is now 1.36", "needs a restart");
-      assertThat(data.resolve("kubernetes-version")).doesNotExist();
+      assertThat(data.resolve("kubernetes-version")).hasContent("1.36\n");
       assertThat(run(rollback).out()).contains("version is already 1.36", "needs a restart");
     }
     try (ServerHere server = ServerHere.start(data)) {
@@ -132,7 +132,8 @@ class VersionChangeCommandsTest {
     Path config =
         Files.writeString(
             files.resolve("binnacle.yaml"), "controllers: {scheduler: {config: " + file + "}}");
-    try (ServerHere _ = ServerHere.start(data, "--store=h2", "--config=" + config)) {
+    try (ServerHere _ =
+        ServerHere.start(data, "--store=h2", "--kubernetes-version=1.36", "--config=" + config)) {
       CommandRun blocked = run("rollback 1.35 --yes");
       assertThat(blocked.status()).isEqualTo(1);
       assertThat(blocked.out()).contains("could not start on Kubernetes 1.35", "bindingTimeout");
@@ -149,7 +150,7 @@ class VersionChangeCommandsTest {
         """
         {"type": "integer", "x-kubernetes-validations": [{"rule": "'a'.indexOf('', self) < 1"}]}
         """;
-    try (ServerHere server = ServerHere.start(data, "--store=h2")) {
+    try (ServerHere server = ServerHere.start(data, "--store=h2", "--kubernetes-version=1.36")) {
       createThing(server, schema, "-4711");
 
       CommandRun failed = run("upgrade 1.37 --yes --fail-on-warnings");

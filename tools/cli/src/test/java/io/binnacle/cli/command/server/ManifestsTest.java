@@ -157,7 +157,7 @@ class ManifestsTest {
                   1,
                   "kubernetes",
                   "upgrade",
-                  "1.37",
+                  "1.38",
                   "--dry-run",
                   "--data-dir=" + folder.resolve("data")))
           .contains("n1");

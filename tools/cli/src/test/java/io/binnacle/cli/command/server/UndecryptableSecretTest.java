@@ -196,11 +196,10 @@ class UndecryptableSecretTest {
   @Test
   void anUnsafeDeletionIsOnlyForOneUnreadableObject() throws Exception {
     assertThat(send("DELETE", SHOP + "/a" + UNSAFE, "").message())
-        .contains("is exclusively used to delete corrupt object(s)");
+        .contains("the object is decodable from storage");
     assertThat(send("DELETE", SHOP + UNSAFE, "").message())
         .contains("is not allowed with DELETECOLLECTION");
-    assertThat(send("DELETE", SHOP + "/lost" + UNSAFE + "&dryRun=All", "").message())
-        .contains("cannot be set together with .dryRun");
+    assertThat(send("DELETE", SHOP + "/lost" + UNSAFE + "&dryRun=All", "").status()).isEqualTo(200);
     assertThat(get(SHOP + "/a").status()).isEqualTo(200);
     assertThat(get(SHOP + "/lost").status()).isEqualTo(500);
   }
