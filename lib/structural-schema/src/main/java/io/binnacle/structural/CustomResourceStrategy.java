@@ -1,13 +1,11 @@
 package io.binnacle.structural;
 
-import io.binnacle.apimachinery.error.DeclaredErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
 import io.binnacle.apimachinery.metadata.SharedDeclaredRules;
 import io.binnacle.apimachinery.name.NameRules;
 import io.binnacle.apimachinery.schema.TypeMetaErrors;
-import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.GroupVersionKind;
 import io.binnacle.spi.value.NumberValue;
 import io.binnacle.spi.value.ObjectValue;
@@ -18,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /// Prepares and validates writes of a custom resource in one version, as upstream's
 /// `customResourceStrategy` and, for writes to `/status`, `statusStrategy`.
@@ -99,7 +96,8 @@ public final class CustomResourceStrategy {
     List<FieldError> errors = TypeMetaErrors.mismatches(object, kind);
     if (errors.isEmpty()) {
       errors.addAll(
-          withDeclaredErrors(
+          SharedDeclaredRules.appliedToMetadata(
+              schema.version(),
               ObjectMetaRules.errorsOnCreate(
                   schema.version(), ObjectNameRule.DNS_SUBDOMAIN, namespaced, object)));
       errors.addAll(schema.valueErrors(object));
@@ -142,18 +140,10 @@ public final class CustomResourceStrategy {
   }
 
   private List<FieldError> metadataErrors(ObjectValue object, ObjectValue old) {
-    return withDeclaredErrors(
+    return SharedDeclaredRules.appliedToMetadata(
+        schema.version(),
         ObjectMetaRules.errorsOnUpdate(
             object, old, ObjectMetaRules.CommonErrors.of(schema.version(), object)));
-  }
-
-  private List<FieldError> withDeclaredErrors(List<FieldError> metadataErrors) {
-    return metadataErrors.isEmpty() || !VersionChange.DECLARED_METADATA_RULES.isIn(schema.version())
-        ? metadataErrors
-        : DeclaredErrors.merge(
-            metadataErrors,
-            SharedDeclaredRules.ofMetadata(metadataErrors),
-            UnaryOperator.identity());
   }
 
   /// Returns warnings about the names of new finalizers.

@@ -207,12 +207,12 @@ class KubectlNodeIT extends KubectlTest {
         .contains("no endpoints available for service \"s\"");
     kubectl.okWith(
         """
-        apiVersion: v1
-        kind: Endpoints
-        metadata: {name: s}
-        subsets:
-        - addresses: [{ip: %s, targetRef: {kind: Pod, name: p, namespace: %s}}]
-          ports: [{name: web, port: %d}]
+        apiVersion: discovery.k8s.io/v1
+        kind: EndpointSlice
+        metadata: {name: s, labels: {kubernetes.io/service-name: s}}
+        addressType: IPv4
+        endpoints: [{addresses: [%s], targetRef: {kind: Pod, name: p, namespace: %s}}]
+        ports: [{name: web, port: %d}]
         """
             .formatted(kubelet.address(), namespace, kubelet.podPort()),
         "create",

@@ -92,7 +92,9 @@ final class Ownership {
     if (previous != null
         && !previous.fields().isEmpty()
         && (!Values.identical(current, previous)
-            || Release.hasBareContainer(Part.root(result), current.fields()))) {
+            || Release.hasBareContainer(Part.root(result), current.fields())
+            // What another version cannot express is lost on the way.
+            || managed.all().stream().anyMatch(other -> !other.apiVersion().equals(apiVersion)))) {
       requireMatchInOtherVersions(managed, live);
       // With the name among its fields, the manager keeps `metadata` from being removed.
       managed.put(current.with(fields));

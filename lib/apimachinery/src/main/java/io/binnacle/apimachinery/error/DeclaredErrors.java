@@ -38,13 +38,14 @@ public final class DeclaredErrors {
     return errors;
   }
 
-  /// @param rule tells apart the ways in which one value is invalid; empty for other types
+  /// @param rule tells apart the ways in which one value is invalid or unsupported; empty for other
+  ///   types
   private record Problem(FieldError.Type type, String path, String rule) {
     static Problem of(FieldError error) {
       String body = error.body();
       // Declared rules give lengths in bytes.
       String rule =
-          error.type() == FieldError.Type.INVALID
+          error.type() == FieldError.Type.INVALID || error.type() == FieldError.Type.NOT_SUPPORTED
               ? body.substring(body.lastIndexOf(": ") + 1).replace(" characters", " bytes")
               : "";
       return new Problem(error.type(), error.path(), rule);

@@ -1,7 +1,10 @@
 package io.binnacle.apimachinery.metadata;
 
+import io.binnacle.apimachinery.error.DeclaredErrors;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.apimachinery.error.FieldError.Type;
+import io.binnacle.apimachinery.version.VersionChange;
+import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -79,6 +82,14 @@ public final class SharedDeclaredRules {
         .flatMap(rule -> errors.stream().filter(rule::repeats).map(rule.reworded()))
         .distinct()
         .toList();
+  }
+
+  /// Returns the errors of one check of metadata that applies the declared rules itself.
+  public static List<FieldError> appliedToMetadata(
+      KubernetesVersion version, List<FieldError> errors) {
+    return errors.isEmpty() || !VersionChange.DECLARED_METADATA_RULES.isIn(version)
+        ? errors
+        : DeclaredErrors.merge(errors, ofMetadata(errors), UnaryOperator.identity());
   }
 
   /// Returns the declared errors of an object's tolerations and conditions.

@@ -411,7 +411,12 @@ public final class KindBuilder {
         defaults,
         disabledFields(List.copyOf(gatedFields), features, schemaOfRules),
         new MetadataRules(
-            features.version(), namespaced, nameRule, qualifiedFinalizers, metadataChecks),
+            features.version(),
+            namespaced,
+            nameRule,
+            qualifiedFinalizers,
+            address().group().matches("api(extensions|registration)\\.k8s\\.io"),
+            metadataChecks),
         rules,
         warnings,
         withDefaults(HashTables.copyOf(resetFields), traits),

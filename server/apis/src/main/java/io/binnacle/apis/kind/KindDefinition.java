@@ -31,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -150,10 +149,7 @@ public record KindDefinition(
       return errors;
     }
     List<FieldError> declared = new ArrayList<>();
-    // These two groups have servers of their own upstream, which keep repeated errors.
-    boolean hasOwnServer =
-        Set.of("apiextensions.k8s.io", "apiregistration.k8s.io")
-            .contains(resource.address().group());
+    boolean hasOwnServer = metadata.hasOwnServer();
     boolean hasSharedRules = VersionChange.DECLARED_METADATA_RULES.isIn(features) && !hasOwnServer;
     if (hasSharedRules) {
       declared.addAll(SharedDeclaredRules.ofMetadata(errors));

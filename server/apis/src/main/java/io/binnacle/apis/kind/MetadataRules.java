@@ -5,6 +5,7 @@ import io.binnacle.apimachinery.hash.HashTables;
 import io.binnacle.apimachinery.metadata.FinalizerRules;
 import io.binnacle.apimachinery.metadata.ObjectMetaRules;
 import io.binnacle.apimachinery.metadata.ObjectNameRule;
+import io.binnacle.apimachinery.metadata.SharedDeclaredRules;
 import io.binnacle.spi.model.KubernetesVersion;
 import io.binnacle.spi.value.ObjectValue;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.Map;
 /// does. Pure.
 ///
 /// @param qualifiedFinalizers whether finalizers must be qualified names
+/// @param hasOwnServer whether upstream serves the kind from another server than the other kinds.
+///   Those keep repeated errors, and their strategies apply the declared rules of metadata
 /// @param updateChecks the checks of the kind's update strategies, by subresource. Strategies that
 ///   are not listed check [Check#AS_CHANGED] once.
 public record MetadataRules(
@@ -22,6 +25,7 @@ public record MetadataRules(
     boolean namespaced,
     ObjectNameRule nameRule,
     boolean qualifiedFinalizers,
+    boolean hasOwnServer,
     Map<String, List<Check>> updateChecks) {
   /// A check of an update strategy.
   public enum Check {
@@ -42,8 +46,16 @@ public record MetadataRules(
   public List<FieldError> validateCreate(ObjectValue object, ObjectValue valid) {
     return nameRule == ObjectNameRule.CHECKED_LAST
         ? List.of()
-        : ObjectMetaRules.errorsOnCreate(
-            nameRule, namespaced, object, ObjectMetaRules.CommonErrors.of(version, object, valid));
+        : ofStrategy(
+            ObjectMetaRules.errorsOnCreate(
+                nameRule,
+                namespaced,
+                object,
+                ObjectMetaRules.CommonErrors.of(version, object, valid)));
+  }
+
+  private List<FieldError> ofStrategy(List<FieldError> errors) {
+    return hasOwnServer ? SharedDeclaredRules.appliedToMetadata(version, errors) : errors;
   }
 
   public List<FieldError> checkFinalizers(ObjectValue object) {
@@ -90,9 +102,10 @@ public record MetadataRules(
     boolean insertBetween = checks.equals(List.of(Check.AS_NEW, Check.AS_CHANGED));
     for (Check check : checks) {
       errors.addAll(
-          check == Check.AS_CHANGED
-              ? changeErrors
-              : ObjectMetaRules.errorsOnCreate(nameRule, namespaced, object, common));
+          ofStrategy(
+              check == Check.AS_CHANGED
+                  ? changeErrors
+                  : ObjectMetaRules.errorsOnCreate(nameRule, namespaced, object, common)));
       errors.addAll(finalizers);
       if (insertBetween && check == Check.AS_NEW) {
         errors.addAll(kindErrors);

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The entries of `docs/reference/differences.md` that sequences can reach. Each explains single
@@ -25,6 +26,34 @@ enum KnownDifference {
 
     private static boolean hasNullValue(JsonElement map) {
       return Json.names(map).stream().anyMatch(key -> Json.at(map, key).isJsonNull());
+    }
+  },
+
+  /// A JSON patch or a merge patch makes kube-apiserver 1.38 escape the keys of `managedFields`.
+  ESCAPED_FIELD_KEYS {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      return isOfAnIdleWrite(difference)
+          && lastWrites(sequence)
+              .anyMatch(
+                  object ->
+                      UNESCAPED_KEY
+                          .matcher(Json.at(object, "metadata", "managedFields").toString())
+                          .find());
+    }
+  },
+
+  /// After a strategic merge patch, kube-apiserver leaves the keys of maps out of such a path.
+  PATH_OF_UNKNOWN_FIELD {
+    @Override
+    boolean explains(Difference difference, Sequence sequence) {
+      String path =
+          "(unknown field \\W+)[^\\\\\"]*\\.(counters|capacity|attributes|properties)\\.[^\\\\\"]*";
+      return difference
+              .binnacle()
+              .replaceAll(path, "$1$2")
+              .equals(difference.kubernetes().replaceAll(path, "$1$2"))
+          && sequence.steps().getLast().contentType().contains("strategic");
     }
   },
 
@@ -136,6 +165,8 @@ enum KnownDifference {
 
   /// Whether only kube-apiserver shows a new resource version, or the event for it. A change of any
   /// other field is a difference of its own.
+  private static final Pattern UNESCAPED_KEY = Pattern.compile("[<>&]");
+
   private static boolean isOfAnIdleWrite(Difference difference) {
     return difference.path().equals("events.0")
         ? difference.binnacle().equals(Difference.ABSENT)

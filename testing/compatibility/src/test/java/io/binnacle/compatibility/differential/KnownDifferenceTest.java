@@ -31,6 +31,36 @@ class KnownDifferenceTest {
   }
 
   @Test
+  void idleWriteIsExplainedByAManagedKeyThatJsonEscapes() {
+    String managed = "{metadata: {managedFields: [{fieldsV1: {'v:%s': {}}}]}}";
+
+    assertThat(explain(NEW_VERSION, "pods", managed.formatted("<a>")))
+        .contains(KnownDifference.ESCAPED_FIELD_KEYS);
+    assertThat(explain(NEW_VERSION, "pods", managed.formatted("a"))).isEmpty();
+  }
+
+  @Test
+  void onlyAStrategicPatchMayNameAnUnknownFieldWithoutTheKeyOfItsMap() {
+    String warning = "\"unknown field \\\"spec.counters.%sa\\\"\"";
+    Difference path =
+        new Difference("warnings.0", warning.formatted("key."), warning.formatted(""));
+    Function<String, Optional<KnownDifference>> withPatch =
+        type ->
+            KnownDifference.explaining(
+                path,
+                new Sequence(
+                    "",
+                    new Sequence.Target("/api/v1/pods", "web"),
+                    List.of(
+                        new Step("PATCH", "", type, Json.parse("{}"), List.of(), false, Client.GO)),
+                    List.of(Json.parse("{}"))));
+
+    assertThat(withPatch.apply("application/strategic-merge-patch+json"))
+        .contains(KnownDifference.PATH_OF_UNKNOWN_FIELD);
+    assertThat(withPatch.apply("application/merge-patch+json")).isEmpty();
+  }
+
+  @Test
   void trafficPolicyMayBeMissingOnlyFromAnExternalNameService() {
     Difference missing =
         new Difference("events.0.object.spec.internalTrafficPolicy", ABSENT, "\"Cluster\"");

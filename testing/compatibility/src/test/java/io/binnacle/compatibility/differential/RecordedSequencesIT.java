@@ -46,8 +46,8 @@ class RecordedSequencesIT {
 
   @ParameterizedTest
   @Tag(Tier.FULL)
-  @ValueSource(strings = {"1.34", "1.35"})
-  void earlierVersionsKeepTheirOwnRules(String version, @TempDir Path folder) throws Exception {
+  @ValueSource(strings = {"1.34", "1.35", "1.38"})
+  void otherVersionsKeepTheirOwnRules(String version, @TempDir Path folder) throws Exception {
     play(table("regressions-" + version + ".jsonl.gz"), version, folder);
   }
 
