@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,6 +15,8 @@ import (
 type hook struct {
 	// From the directory with the copies of the modules.
 	file string
+	// The file that has the place instead in later versions, if they have that file.
+	movedTo string
 	// The package below outside that the code calls, if any. It is imported as "outside".
 	imports string
 	// The code is inserted after the first match of after. Otherwise, the lines from the one with skipFrom up to the one
@@ -52,7 +55,8 @@ var serverHooks = []hook{
 	},
 	{
 		file: "kubernetes/pkg/scheduler/scheduler.go", imports: "scheduler",
-		after: `options\.profiles = cfg\.Profiles\s+}`,
+		movedTo: "kubernetes/pkg/scheduler/framework_init.go",
+		after:   `options\.profiles = cfg\.Profiles\s+}`,
 		code: `outside.Configure(schedulerapi.KubeSchedulerConfiguration{
 			Parallelism: options.parallelism,
 			PercentageOfNodesToScore: &options.percentageOfNodesToScore,
@@ -124,21 +128,28 @@ func applyHooks(root string) error {
 	for file, name := range controllers {
 		hooks = append(hooks, controllerHook(file, fmt.Sprintf("outside.RunController(ctx, %q); return", name)))
 	}
+	var failures []error
 	for _, h := range hooks {
-		file := filepath.Join(root, h.file)
-		source, err := os.ReadFile(file)
-		if err != nil {
-			return err
-		}
-		changed, ok := h.apply(string(source))
-		if !ok {
-			return fmt.Errorf("%s no longer has the place for the hook", h.file)
-		}
-		if err := os.WriteFile(file, []byte(changed), 0o644); err != nil {
-			return err
-		}
+		failures = append(failures, h.applyBelow(root))
 	}
-	return nil
+	return errors.Join(failures...)
+}
+
+func (h hook) applyBelow(root string) error {
+	name := h.file
+	if _, err := os.Stat(filepath.Join(root, h.movedTo)); h.movedTo != "" && err == nil {
+		name = h.movedTo
+	}
+	file := filepath.Join(root, name)
+	source, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	changed, ok := h.apply(string(source))
+	if !ok {
+		return fmt.Errorf("%s no longer has the place for the hook", name)
+	}
+	return os.WriteFile(file, []byte(changed), 0o644)
 }
 
 func (h hook) apply(source string) (string, bool) {

@@ -19,9 +19,10 @@ var roots = map[string]string{
 	"apiextensions-apiserver/test/integration": "apiextensions",
 }
 
-// These measure speed, or test a program that is no part of a control plane, or only its own port.
+// These measure speed, or test a Go library, or a program that is no part of a control plane, or only its own port.
 var leftOut = regexp.MustCompile(
-	`^(benchmark|client/metrics|cloudprovider|ipamperf|kubelet|logs|openshift|scheduler/serving|scheduler_perf|serving)(/|$)`)
+	`^(apiserver/storage|benchmark|client/metrics|cloudprovider|framework|golangci-lint|ipamperf|kubelet|logs|openshift|` +
+		`scheduler/serving|scheduler_perf|serving|util)(/|$)`)
 
 func main() {
 	copies.Main(func(root string) error {
