@@ -62,9 +62,10 @@ abstract sealed class WebhookAdmission implements Lifecycle, Checkable
 
   private void watchManifests() throws SpiException {
     Optional<Path> directory = settings.staticManifestsDir();
+    StaticOrder order = StaticOrder.of(settings, mutating);
     if (directory.isPresent()) {
       context.watchAdmissionManifests(
-          directory.get(), List.of(kind), configurations::replaceStatic);
+          directory.get(), List.of(kind), files -> configurations.replaceStatic(files, order));
     }
   }
 

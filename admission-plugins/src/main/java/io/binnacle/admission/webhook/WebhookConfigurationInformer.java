@@ -12,13 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the webhooks of all configurations of one kind: those from files, and then the stored
-/// ones. The server reports changes of the stored ones from one thread; any thread may call the
-/// other methods.
+/// Keeps the webhooks of all configurations of one kind: those from files, and the stored ones. The
+/// server reports changes of the stored ones from one thread; any thread may call the other
+/// methods.
 final class WebhookConfigurationInformer implements ObjectReader.Observer {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurationInformer.class);
 
@@ -35,6 +34,9 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
 
   /// Guarded by this.
   private List<Webhook> fromFiles = List.of();
+
+  /// Guarded by this.
+  private StaticOrder order = StaticOrder.FIRST;
 
   /// The stored webhooks when they were last complete. Guarded by this.
   private List<Webhook> stored = List.of();
@@ -61,7 +63,8 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   }
 
   /// Replaces the configurations from files.
-  synchronized void replaceStatic(List<ObjectValue> configurations) {
+  synchronized void replaceStatic(List<ObjectValue> configurations, StaticOrder theirOrder) {
+    order = theirOrder;
     fromFiles =
         configurations.stream()
             .flatMap(configuration -> Webhook.ofStatic(configuration, compiler).stream())
@@ -120,6 +123,6 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   }
 
   private synchronized void publish() {
-    current = new WebhookIndex(Stream.concat(fromFiles.stream(), stored.stream()).toList());
+    current = new WebhookIndex(order.merge(fromFiles, stored));
   }
 }

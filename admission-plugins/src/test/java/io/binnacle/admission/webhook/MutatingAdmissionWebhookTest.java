@@ -39,7 +39,7 @@ class MutatingAdmissionWebhookTest {
   private final FakeAdmission admission = new FakeAdmission();
   private final MutatingAdmissionWebhook plugin =
       new MutatingAdmissionWebhook(
-          new WebhookSettings(Optional.empty(), Optional.empty()), webhooks);
+          new WebhookSettings(Optional.empty(), Optional.empty(), Optional.empty()), webhooks);
 
   @BeforeEach
   void start() throws Exception {
@@ -455,7 +455,37 @@ class MutatingAdmissionWebhookTest {
   void aKubeconfigThatCannotBeUsedIsFoundBeforeStartup() {
     MutatingAdmissionWebhook misconfigured =
         new MutatingAdmissionWebhook(
-            new WebhookSettings(Optional.of(Path.of("none")), Optional.empty()), webhooks);
+            new WebhookSettings(Optional.of(Path.of("none")), Optional.empty(), Optional.empty()),
+            webhooks);
     assertThatThrownBy(misconfigured::check).hasMessage("none: cannot be read");
+  }
+
+  private MutatingAdmissionWebhook withOrder(Optional<Path> directory, String order) {
+    return new MutatingAdmissionWebhook(
+        new WebhookSettings(Optional.empty(), directory, Optional.of(order)), webhooks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', b a c", "StaticFirst, b a c", "StaticLast, a c b", "ByName, a b c"})
+  void webhooksFromFilesAreCalledInTheConfiguredOrder(String order, String calls) throws Exception {
+    MutatingAdmissionWebhook ordered = withOrder(Optional.of(Path.of("manifests")), order);
+    ordered.start();
+    webhooks.observer().synced();
+    webhooks.store("a", "{url: a}");
+    webhooks.storeInFile("b", "{url: b}");
+    webhooks.store("c", "{url: c}");
+    List.of("a", "b", "c").forEach(url -> webhooks.answer(url, "{allowed: true}"));
+
+    ordered.mutate(creation().withContext(admission));
+
+    assertThat(webhooks.called).containsExactly(calls.split(" ", -1));
+  }
+
+  @Test
+  void anOrderMustBeKnownAndNeedsFiles() {
+    assertThatThrownBy(withOrder(Optional.of(Path.of("manifests")), "last")::start)
+        .hasMessageContaining("must be ByName, StaticFirst or StaticLast");
+    assertThatThrownBy(withOrder(Optional.empty(), "StaticLast")::start)
+        .hasMessageContaining("may only be set with staticManifestsDir");
   }
 }

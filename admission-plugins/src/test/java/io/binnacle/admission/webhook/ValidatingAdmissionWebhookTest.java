@@ -32,7 +32,7 @@ class ValidatingAdmissionWebhookTest {
   private final FakeAdmission admission = new FakeAdmission();
   private final ValidatingAdmissionWebhook plugin =
       new ValidatingAdmissionWebhook(
-          new WebhookSettings(Optional.empty(), Optional.empty()), webhooks);
+          new WebhookSettings(Optional.empty(), Optional.empty(), Optional.empty()), webhooks);
 
   @BeforeEach
   void start() throws Exception {
@@ -155,7 +155,9 @@ class ValidatingAdmissionWebhookTest {
   private ValidatingAdmissionWebhook startWithManifests() throws Exception {
     var started =
         new ValidatingAdmissionWebhook(
-            new WebhookSettings(Optional.empty(), Optional.of(Path.of("manifests"))), webhooks);
+            new WebhookSettings(
+                Optional.empty(), Optional.of(Path.of("manifests")), Optional.empty()),
+            webhooks);
     started.start();
     webhooks.observer().synced();
     return started;

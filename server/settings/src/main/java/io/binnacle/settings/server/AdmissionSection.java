@@ -49,7 +49,7 @@ record AdmissionSection(ObjectValue content, String path) {
       new ListOf(Struct.of(ANY, "key", "operator", "value", "effect", "tolerationSeconds"));
 
   private static final Struct WEBHOOK_FIELDS =
-      Struct.of(ANY, "kubeConfigFile", "staticManifestsDir");
+      Struct.of(ANY, "kubeConfigFile", "staticManifestsDir", "staticOrder");
 
   /// The fields of the plugins for which kube-apiserver ignores all others.
   private static final Map<String, Struct> LENIENT =
