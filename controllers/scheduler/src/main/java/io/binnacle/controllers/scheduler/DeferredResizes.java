@@ -91,7 +91,7 @@ final class DeferredResizes {
   void retryOn(String node) {
     byNode.getOrDefault(node, Map.of()).values().stream()
         .filter(this::needsEvaluation)
-        .sorted(Comparator.comparing(pod -> -pod.spec().priority().orElse(0).longValue()))
+        .sorted(Comparator.comparingLong(pod -> -pod.spec().priority().orElse(0).longValue()))
         .forEach(pod -> due.put(pod.uid(), pod));
   }
 

@@ -2,7 +2,6 @@ package io.binnacle.apimachinery.metadata;
 
 import io.binnacle.apimachinery.error.DeclaredErrors;
 import io.binnacle.apimachinery.error.FieldError;
-import io.binnacle.apimachinery.error.FieldError.Type;
 import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.spi.model.KubernetesVersion;
 import java.util.List;
@@ -16,8 +15,9 @@ public final class SharedDeclaredRules {
 
   /// @param problem how the other rule's error ends; empty for any
   /// @param reworded returns the declared rule's error
-  private record Rule(Pattern path, Type type, String problem, UnaryOperator<FieldError> reworded) {
-    Rule(String path, Type type, String problem, UnaryOperator<FieldError> reworded) {
+  private record Rule(
+      Pattern path, FieldError.Type type, String problem, UnaryOperator<FieldError> reworded) {
+    Rule(String path, FieldError.Type type, String problem, UnaryOperator<FieldError> reworded) {
       this(Pattern.compile(path), type, problem, reworded);
     }
 
@@ -33,43 +33,50 @@ public final class SharedDeclaredRules {
       List.of(
           new Rule(
               "metadata\\.(uid|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds)",
-              Type.INVALID,
+              FieldError.Type.INVALID,
               "field is immutable",
               error -> FieldError.invalid(error.path(), "null", "field is immutable")),
           new Rule(
-              "metadata\\.generation", Type.INVALID, "greater than or equal to 0", error -> error),
+              "metadata\\.generation",
+              FieldError.Type.INVALID,
+              "greater than or equal to 0",
+              error -> error),
           new Rule(
               "metadata\\.ownerReferences\\[\\d+]\\.(apiVersion|kind|name|uid)",
-              Type.REQUIRED,
+              FieldError.Type.REQUIRED,
               "",
               SharedDeclaredRules::withoutDetail),
           new Rule(
               "metadata\\.managedFields\\[\\d+]\\.operation",
-              Type.REQUIRED,
+              FieldError.Type.REQUIRED,
               "",
               SharedDeclaredRules::withoutDetail),
           new Rule(
               "metadata\\.managedFields\\[\\d+]\\.operation",
-              Type.NOT_SUPPORTED,
+              FieldError.Type.NOT_SUPPORTED,
               "",
               error -> error));
 
   private static final List<Rule> OF_CONTENT =
       List.of(
-          new Rule("(.+\\.)?spec\\.tolerations\\[\\d+]\\.key", Type.INVALID, "", error -> error),
+          new Rule(
+              "(.+\\.)?spec\\.tolerations\\[\\d+]\\.key",
+              FieldError.Type.INVALID,
+              "",
+              error -> error),
           new Rule(
               CONDITION + "(type|status|lastTransitionTime|reason)",
-              Type.REQUIRED,
+              FieldError.Type.REQUIRED,
               "",
               SharedDeclaredRules::withoutDetail),
           new Rule(
               CONDITION + "status",
-              Type.NOT_SUPPORTED,
+              FieldError.Type.NOT_SUPPORTED,
               "\"False\", \"True\", \"Unknown\"",
               error -> error),
           new Rule(
               CONDITION + "observedGeneration",
-              Type.INVALID,
+              FieldError.Type.INVALID,
               "equal to zero",
               error ->
                   new FieldError(error.type(), error.path(), error.body().replace("zero", "0"))));
