@@ -72,9 +72,6 @@ final class TokenRestriction {
     if (result.isUsed()) {
       return;
     }
-    if (!result.error().isEmpty()) {
-      throw Refusal.of("error validating audience \"" + audience + "\": " + result.error());
-    }
     Decision decision =
         authorizer.authorize(
             new ResourceAccess(
@@ -86,7 +83,12 @@ final class TokenRestriction {
                 "",
                 request.key().namespace(),
                 request.key().name()));
-    if (!(decision instanceof Decision.Allow)) {
+    boolean isAllowed = decision instanceof Decision.Allow;
+    if (!result.error().isEmpty()
+        && !(isAllowed && VersionChange.AUDIENCE_PERMISSION_OUTWEIGHS_ERROR.isIn(features))) {
+      throw Refusal.of("error validating audience \"" + audience + "\": " + result.error());
+    }
+    if (!isAllowed) {
       String denial = request.user().name() + " is not authorized to request tokens for ";
       throw Refusal.of(
           VersionChange.AUDIENCE_DENIAL_MESSAGE.isIn(features)

@@ -1,6 +1,5 @@
 package io.binnacle.admission.node;
 
-import io.binnacle.spi.admission.Mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.admission.FakeObjects;
@@ -9,6 +8,7 @@ import io.binnacle.admission.Requests;
 import io.binnacle.apimachinery.features.KubernetesRelease;
 import io.binnacle.spi.SpiException;
 import io.binnacle.spi.admission.AdmissionRequest;
+import io.binnacle.spi.admission.Mutation;
 import io.binnacle.spi.admission.Verdict;
 import io.binnacle.spi.authorization.Decision;
 import io.binnacle.spi.model.GroupVersionResource;
@@ -18,6 +18,8 @@ import io.binnacle.views.certificates.v1.PodCertificateRequest;
 import io.binnacle.views.client.TypedReader;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a server with the default feature gates cannot show. The access tables of the server tests
 /// have the other rules.
@@ -106,5 +108,29 @@ class NodeRestrictionTest {
     assertThat(refusal(LATER.defaults(), update)).isEmpty();
     assertThat(refusal(LATER.defaults(), Requests.at("status", update)))
         .endsWith("CSIVolumeHealth feature gate is disabled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.37, true, false", "1.38, false, false", "1.38, true, true"})
+  void aPermissionForAnAudienceOutweighsAMissingVolumeSince138(
+      String version, boolean isPermitted, boolean getsToken) throws SpiException {
+    FakeObjects objects =
+        new FakeObjects()
+            .put(
+                GroupVersionResource.core("pods"),
+                "{metadata: {name: p, namespace: ns, uid: u}, spec: {nodeName: n1, volumes: [{name: v, csi: {driver: gone}}]}}");
+    NodeRestriction plugin =
+        new NodeRestriction(
+            new TypedReader(objects),
+            _ -> isPermitted ? new Decision.Allow("") : Decision.noOpinion(),
+            KubernetesRelease.of(version).defaults());
+    AdmissionRequest token =
+        Requests.create(
+            GroupVersionResource.core("serviceaccounts"),
+            Notation.object(
+                "{metadata: {name: a, namespace: ns}, spec: {audiences: [vault], boundObjectRef: {apiVersion: v1, kind: Pod, name: p, uid: u}}}"));
+
+    assertThat(plugin.mutate(ofNode(Requests.at("token", token))))
+        .isInstanceOf(getsToken ? Mutation.Unchanged.class : Mutation.Denied.class);
   }
 }

@@ -2,6 +2,7 @@ package io.binnacle.controllers.scheduler;
 
 import io.binnacle.apimachinery.features.FeatureGate;
 import io.binnacle.apimachinery.hash.HashTables;
+import io.binnacle.apimachinery.version.VersionChange;
 import io.binnacle.controllers.scheduler.cluster.Cluster;
 import io.binnacle.controllers.scheduler.cluster.NodeInfo;
 import io.binnacle.controllers.scheduler.cluster.PodInfo;
@@ -70,6 +71,7 @@ final class Scheduler {
   private final PodGroupScheduler groups;
   private final DeferredResizes resizes;
   private final boolean preemptsForResizes;
+  private final boolean evictsWhileVolumesBind;
 
   /// The steps for the pods of a group that no worker has taken yet.
   private final Deque<Step> decided = new ArrayDeque<>();
@@ -95,6 +97,7 @@ final class Scheduler {
     boolean exposesPods = profiles.values().stream().anyMatch(Profile::exposesPods);
     PodParser parser = new PodParser(features.version());
     this.resizes = new DeferredResizes(HashTables.copyOf(profiles), cluster, parser);
+    this.evictsWhileVolumesBind = VersionChange.PREEMPTION_DELETES_VOLUME_WAITER.isIn(features);
     this.preemptsForResizes =
         FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION.isEnabledIn(features);
     this.updates =
@@ -375,6 +378,9 @@ final class Scheduler {
   ///
   /// @return false if it must be evicted
   private boolean withdraw(PodInfo victim) {
+    if (evictsWhileVolumesBind && suspended.waitsFor(victim.uid(), "VolumeBinding")) {
+      return false;
+    }
     Optional<Step.Bind> step = suspended.remove(victim.uid());
     if (step.isPresent()) {
       releaseAndRetry(step.get());

@@ -50,6 +50,14 @@ final class SuspendedSteps {
     steps.add(new Suspended(step.resumed(), seen));
   }
 
+  /// Returns whether a pod has a step with work of a plugin.
+  boolean waitsFor(String uid, String plugin) {
+    return steps.stream()
+        .filter(next -> next.isOf(uid))
+        .flatMap(next -> next.step().work().stream())
+        .anyMatch(work -> work.plugin().equals(plugin));
+  }
+
   /// Removes the step of a pod.
   Optional<Step.Bind> remove(String uid) {
     Optional<Step.Bind> removed =

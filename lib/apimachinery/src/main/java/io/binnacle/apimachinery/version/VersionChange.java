@@ -210,6 +210,8 @@ public enum VersionChange {
   POD_CERTIFICATE_CONDITION_PATHS(1, 38),
   /// An error quotes the `nonResourceAttributes` of an access review with their JSON names.
   ACCESS_REVIEW_JSON_NAMES(1, 38),
+  /// A node with the permission for an audience gets a token even if its Pod has a missing volume.
+  AUDIENCE_PERMISSION_OUTWEIGHS_ERROR(1, 38),
 
   // Pods
 
@@ -607,6 +609,8 @@ public enum VersionChange {
   EMPTY_SPREAD_SELECTOR_COUNTS(1, 38),
   /// Preemption respects a PodDisruptionBudget with an empty selector.
   EMPTY_PDB_SELECTOR_PROTECTS(1, 38),
+  /// A victim whose volumes are being bound is deleted, so that its ephemeral volumes go too.
+  PREEMPTION_DELETES_VOLUME_WAITER(1, 38),
 
   // Other kinds
 

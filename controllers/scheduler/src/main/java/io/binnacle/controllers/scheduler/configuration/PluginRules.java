@@ -24,10 +24,13 @@ record PluginRules(
   private static final Set<String> REMOVED =
       Set.of("AzureDiskLimits", "CinderLimits", "EBSLimits", "GCEPDLimits");
 
-  private static final String GANG_SCHEDULING = "GangScheduling";
-  private static final String GATE_DECIDES =
-      "is not supported: only the feature gate GenericWorkload enables and disables gang"
-          + " scheduling";
+  /// The plugins whose work is done if, and only if, a feature gate is enabled.
+  private static final Map<String, FeatureGate> GATED =
+      Map.of(
+          "GangScheduling",
+          FeatureGate.GENERIC_WORKLOAD,
+          "DeferredPodScheduling",
+          FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION);
 
   static PluginSet setOf(ValidatedField plugins, String point) {
     return PluginSet.of(plugins.object(), point);
@@ -70,13 +73,17 @@ record PluginRules(
         return;
       }
     }
-    if (selected.disabled().contains(GANG_SCHEDULING) && hasGangScheduling()) {
-      set.report(GATE_DECIDES);
-    }
+    selected.disabled().forEach(name -> requireGate(set, name, /* isEnabled= */ false));
   }
 
-  private boolean hasGangScheduling() {
-    return plugins.isEnabled(FeatureGate.GENERIC_WORKLOAD);
+  /// Rejects enabling or disabling a plugin against its feature gate.
+  private void requireGate(ValidatedField field, String plugin, boolean isEnabled) {
+    FeatureGate gate = GATED.get(plugin);
+    if (gate != null && plugins.isEnabled(gate) != isEnabled) {
+      field.report(
+          "is not supported: only the feature gate %s enables and disables %s"
+              .formatted(gate.gateName(), plugin));
+    }
   }
 
   private void checkEnabled(ValidatedField plugin, String point) {
@@ -87,10 +94,8 @@ record PluginRules(
       plugin.report("plugin " + FieldError.quote(name) + " does not exist");
     } else if (!upstream.implementsPoint(name, point)) {
       plugin.report("plugin " + FieldError.quote(name) + " does not extend " + point);
-    } else if (name.equals(GANG_SCHEDULING)) {
-      if (!hasGangScheduling()) {
-        plugin.report(GATE_DECIDES);
-      }
+    } else if (GATED.containsKey(name)) {
+      requireGate(plugin, name, /* isEnabled= */ true);
     } else if (!PluginCatalog.defaults().containsKey(name)) {
       plugin.report("is not supported: the plugin " + name + " is not implemented; remove it");
     } else if (plugin.field("weight").integer().orElse(0) < 0) {
@@ -102,10 +107,8 @@ record PluginRules(
     String name = plugin.field("name").text();
     if (PluginCatalog.ALWAYS_ENABLED.contains(name)) {
       ignored.add(plugin, "the plugin " + name + " cannot be disabled");
-    } else if (name.equals(GANG_SCHEDULING)) {
-      if (hasGangScheduling()) {
-        plugin.report(GATE_DECIDES);
-      }
+    } else if (GATED.containsKey(name)) {
+      requireGate(plugin, name, /* isEnabled= */ false);
     } else if (!name.equals(PluginSet.ALL)
         && !upstream.exists(name)
         && !outOfTree.isInstalled(name)) {

@@ -24,7 +24,9 @@ final class UpstreamPlugins {
       DynamicResources podGroupPostFilter since=1.37
       DynamicResources preEnqueue preFilter filter postFilter reserve preBind
       DynamicResources score since=1.35
-      GangScheduling preEnqueue permit since=1.35
+      GangScheduling preEnqueue since=1.35
+      GangScheduling permit since=1.35 until=1.37
+      GangScheduling placementFeasible since=1.38
       ImageLocality score
       InterPodAffinity preFilter filter preScore score
       NodeAffinity preFilter filter preScore score
@@ -62,7 +64,7 @@ final class UpstreamPlugins {
   }
 
   /// Returns the fields of a profile's `plugins`. No plugin implements `postBind`, and none
-  /// `permit` in 1.34.
+  /// `permit` in 1.34 and 1.38.
   Stream<String> extensionPoints() {
     return Stream.concat(
             Stream.of(MULTI_POINT, "permit", "postBind"),

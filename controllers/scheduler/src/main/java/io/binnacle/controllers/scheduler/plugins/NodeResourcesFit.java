@@ -97,6 +97,10 @@ public final class NodeResourcesFit implements SchedulingPlugin {
   @Override
   public boolean mayBeSchedulableAfter(PodInfo pod, ClusterChange change) {
     return switch (change) {
+      // The pod must then preempt on another node.
+      case ClusterChange.OfNode(var before, var after)
+          when after.filter(node -> isNominatedAndTooSmall(pod, node)).isPresent() ->
+          before.filter(node -> fitsEmpty(pod, node)).isPresent();
       case ClusterChange.OfNode(var before, var after) ->
           after.filter(node -> fitsEmpty(pod, node)).isPresent()
               && (before.isEmpty()
@@ -113,6 +117,12 @@ public final class NodeResourcesFit implements SchedulingPlugin {
           resource.resource().equals("deviceclasses")
               && pod.requests().others().keySet().stream().anyMatch(hasDeviceClass);
     };
+  }
+
+  private boolean isNominatedAndTooSmall(PodInfo pod, ParsedNode node) {
+    return !pod.nominatedNode().isEmpty()
+        && node.name().equals(pod.nominatedNode())
+        && !fitsEmpty(pod, node);
   }
 
   private boolean fitsEmpty(PodInfo pod, ParsedNode node) {

@@ -239,7 +239,8 @@ class SchedulerConfigurationFileTest {
   void aPluginOfAnAlphaFeatureIsKnownOnlyInItsVersions() {
     String fields = "profiles: [{plugins: {filter: {enabled: [{name: DeferredPodScheduling}]}}}]";
     assertThat(errors(fields, KubernetesRelease.of("1.36").defaults())).contains("does not exist");
-    assertThat(errors(fields, KubernetesRelease.of("1.37").defaults())).contains("not implemented");
+    assertThat(errors(fields, KubernetesRelease.of("1.37").defaults()))
+        .contains("only the feature gate");
   }
 
   @Test
@@ -256,5 +257,28 @@ class SchedulerConfigurationFileTest {
     } catch (SpiException e) {
       return String.valueOf(e.getMessage());
     }
+  }
+
+  @Test
+  void acceptsTheDefaultPluginsOf138ButNotTheirRemoval() throws Exception {
+    SchedulerExtensionServices services = services(KubernetesRelease.of("1.38").defaults());
+    String profile =
+        HEADER
+            + """
+            profiles:
+            - plugins:
+                multiPoint: {%s: [name: DeferredPodScheduling]}
+                placementFeasible: {}
+                reserve: {disabled: [name: DefaultPreemption]}
+            """;
+
+    assertThat(
+            SchedulerConfigurationFile.parse("s.yaml", profile.formatted("enabled"), services)
+                .notes())
+        .isEmpty();
+    assertThatThrownBy(
+            () ->
+                SchedulerConfigurationFile.parse("s.yaml", profile.formatted("disabled"), services))
+        .hasMessageContaining("only the feature gate InPlacePodVerticalScalingSchedulerPreemption");
   }
 }
