@@ -25,6 +25,7 @@ public final class PreconditionErrors {
     String stored = ObjectStore.keyOf(resource, key);
     String shown =
         options.contains(EngineOption.SHOWS_RELATIVE_KEYS)
+                && !resource.storage().bypassesWatchCache()
             ? stored.substring(StorageKeys.ROOT.length() - 1)
             : stored;
     return ApiErrors.conflict(

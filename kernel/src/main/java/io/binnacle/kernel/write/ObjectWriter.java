@@ -164,6 +164,11 @@ public final class ObjectWriter {
     return new WriteResult.NotPersisted(afterConversion(target, object), /* created= */ true);
   }
 
+  /// Upstream converts the result of an update that deletes the object only if it is built in.
+  private static ObjectValue asLastState(RequestTarget target, ObjectValue object) {
+    return target.resource().goType().isPresent() ? afterConversion(target, object) : object;
+  }
+
   /// Converts the object of a dry run as the store would: the conversion may refuse or change it.
   private static ObjectValue afterConversion(RequestTarget target, ObjectValue object) {
     StorageConversion conversion = target.resource().storageConversion();
@@ -325,7 +330,7 @@ public final class ObjectWriter {
       notPersisted =
           options.dryRun()
               ? Optional.of(afterConversion(target, object))
-              : Optional.of(object).filter(_ -> deletes);
+              : Optional.of(object).filter(_ -> deletes).map(last -> asLastState(target, last));
       ObjectValue storedForm = deletes ? object : write.resource().storedForm(admitted, object);
       if (options.dryRun()
           || (!deletes
