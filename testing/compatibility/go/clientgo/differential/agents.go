@@ -53,7 +53,7 @@ func probe(b *sandbox, s step, pod canonicalObject) int {
 }
 
 func (b *sandbox) reportRunning(pod canonicalObject, ready bool, restarts int) int {
-	status := podStatus(pod, "Running", ready, restarts, object{"running": object{"startedAt": longAgo}})
+	status := b.podStatus(pod, "Running", ready, restarts, object{"running": object{"startedAt": longAgo}})
 	if get[string](pod.actual, "status", "podIP") == "" {
 		b.addresses++
 		// Preemption breaks a tie of start times by the order of its cache.
@@ -69,10 +69,22 @@ func (b *sandbox) reportExit(pod canonicalObject, code int) int {
 		phase = "Succeeded"
 	}
 	state := object{"terminated": object{"exitCode": code, "startedAt": longAgo, "finishedAt": longAgo}}
-	return b.send(http.MethodPatch, b.path(pod.reference)+"/status", object{"status": podStatus(pod, phase, false, 0, state)})
+	return b.send(http.MethodPatch, b.path(pod.reference)+"/status", object{"status": b.podStatus(pod, phase, false, 0, state)})
 }
 
-func podStatus(pod canonicalObject, phase string, ready bool, restarts int, state object) object {
+// transitionTime is a second later for each earlier pod with the same name. The endpoints controllers remember the
+// time by name, and would take a replacement with the same time for no change.
+func (b *sandbox) transitionTime(pod canonicalObject) time.Time {
+	b.lock.Lock()
+	defer b.lock.Unlock()
+	if !slices.Contains(b.reported[pod.name], pod.uid()) {
+		b.reported[pod.name] = append(b.reported[pod.name], pod.uid())
+	}
+	earlier := slices.Index(b.reported[pod.name], pod.uid())
+	return must(time.Parse(time.RFC3339, longAgo)).Add(time.Duration(earlier) * time.Second)
+}
+
+func (b *sandbox) podStatus(pod canonicalObject, phase string, ready bool, restarts int, state object) object {
 	readiness := "False"
 	if ready {
 		readiness = "True"
@@ -81,7 +93,7 @@ func podStatus(pod canonicalObject, phase string, ready bool, restarts int, stat
 	return object{
 		"phase":      phase,
 		"startTime":  cmp.Or(get[string](pod.actual, "status", "startTime"), longAgo),
-		"conditions": []any{object{"type": "Ready", "status": readiness, "lastTransitionTime": longAgo}},
+		"conditions": []any{object{"type": "Ready", "status": readiness, "lastTransitionTime": b.transitionTime(pod)}},
 		"containerStatuses": []any{object{
 			"name": container["name"], "image": container["image"], "ready": ready, "restartCount": restarts, "state": state,
 		}},

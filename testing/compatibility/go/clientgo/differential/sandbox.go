@@ -18,6 +18,8 @@ type sandbox struct {
 
 	lock    sync.Mutex
 	objects map[reference]object
+	// reported has the UIDs of the pods whose status the kubelet has written, by name.
+	reported map[string][]string
 	// unschedulable has the pods with a FailedScheduling Event, which is not compared: see dropNoise.
 	unschedulable map[string]bool
 	// events has every other Event ever seen, without its count and times.
@@ -32,7 +34,8 @@ type event struct{ Kind, Name, Type, Reason, Message, Component string }
 
 func newSandbox(c *cluster, namespace string) *sandbox {
 	box := &sandbox{
-		cluster: c, namespace: namespace, unschedulable: map[string]bool{},
+		reported: map[string][]string{},
+		cluster:  c, namespace: namespace, unschedulable: map[string]bool{},
 		objects: map[reference]object{}, events: map[event]bool{}, aliases: aliases{namespace: placeholder},
 	}
 	c.sandboxes.Store(namespace, box)
