@@ -80,7 +80,9 @@ class LatePreemptionTest {
 
     cluster.patch(SchedulingCluster.NODES, first, "status", "status: {allocatable: {cpu: 500m}}");
 
-    eventually(
-        "it has the other node", () -> nominatedNode("high").equals(first.equals("a") ? "b" : "a"));
+    String other = first.equals("a") ? "b" : "a";
+    eventually("it has the other node", () -> nominatedNode("high").equals(other));
+    cluster.delete(Pod.TYPE.resource(), "low-" + other, "gracePeriodSeconds: 0");
+    scheduling.awaitNode("high", other);
   }
 }
