@@ -62,7 +62,7 @@ abstract sealed class WebhookAdmission implements Lifecycle, Checkable
 
   private void watchManifests() throws SpiException {
     Optional<Path> directory = settings.staticManifestsDir();
-    StaticOrder order = StaticOrder.of(settings, mutating);
+    StaticWebhookOrder order = StaticWebhookOrder.of(settings, mutating);
     if (directory.isPresent()) {
       context.watchAdmissionManifests(
           directory.get(), List.of(kind), files -> configurations.replaceStatic(files, order));

@@ -36,7 +36,7 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   private List<Webhook> fromFiles = List.of();
 
   /// Guarded by this.
-  private StaticOrder order = StaticOrder.FIRST;
+  private StaticWebhookOrder order = StaticWebhookOrder.FIRST;
 
   /// The stored webhooks when they were last complete. Guarded by this.
   private List<Webhook> stored = List.of();
@@ -63,7 +63,7 @@ final class WebhookConfigurationInformer implements ObjectReader.Observer {
   }
 
   /// Replaces the configurations from files.
-  synchronized void replaceStatic(List<ObjectValue> configurations, StaticOrder theirOrder) {
+  synchronized void replaceStatic(List<ObjectValue> configurations, StaticWebhookOrder theirOrder) {
     order = theirOrder;
     fromFiles =
         configurations.stream()

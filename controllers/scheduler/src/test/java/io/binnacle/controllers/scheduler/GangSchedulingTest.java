@@ -333,13 +333,13 @@ class GangSchedulingTest {
     createLowPod("a", "2");
     createGang("g", 2, HIGH);
     createPods("g", 0, 2, HIGH);
-    eventually("a node is nominated", () -> !nominatedNode("g-0").isEmpty());
+    eventually("a node is nominated", () -> !scheduling.nominatedNode("g-0").isEmpty());
     scheduling.createPod("other", "2", "");
 
     remove("g-1");
 
     scheduling.awaitNode("other", "b");
-    eventually("no node is nominated", () -> nominatedNode("g-0").isEmpty());
+    eventually("no node is nominated", () -> scheduling.nominatedNode("g-0").isEmpty());
   }
 
   @ParameterizedTest
@@ -352,7 +352,7 @@ class GangSchedulingTest {
 
     scheduling.createPod("urgent", "2", HIGH);
 
-    eventually("a node is nominated", () -> !nominatedNode("urgent").isEmpty());
+    eventually("a node is nominated", () -> !scheduling.nominatedNode("urgent").isEmpty());
     eventually("the victims are terminating", () -> terminating().size() >= victims);
     cluster.remains("no other pod is evicted", () -> terminating().size() == victims);
     terminating().forEach(GangSchedulingTest::remove);
@@ -421,10 +421,6 @@ class GangSchedulingTest {
 
   private static List<String> terminating() {
     return pods().filter(Pod::isBeingDeleted).map(Pod::name).toList();
-  }
-
-  private static String nominatedNode(String pod) {
-    return Pod.of(scheduling.pod(pod)).status().nominatedNodeName();
   }
 
   private static Stream<Pod> pods() {

@@ -43,10 +43,6 @@ class LatePreemptionTest {
     scheduling.clear();
   }
 
-  private static String nominatedNode(String pod) {
-    return Pod.of(scheduling.pod(pod)).status().nominatedNodeName();
-  }
-
   @Test
   void aVictimThatWaitsForItsVolumeIsDeleted() {
     cluster.create(
@@ -58,7 +54,8 @@ class LatePreemptionTest {
     scheduling.createNode("a", "", "");
     scheduling.createPod(
         "victim", "1500m", "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]");
-    eventually("the pod has been promised the node", () -> nominatedNode("victim").equals("a"));
+    eventually(
+        "the pod has been promised the node", () -> scheduling.nominatedNode("victim").equals("a"));
 
     scheduling.createPod("high", "1", "priorityClassName: high");
 
@@ -75,13 +72,13 @@ class LatePreemptionTest {
       scheduling.createPod("low-" + node, "1500m", "nodeName: " + node);
     }
     scheduling.createPod("high", "1", "priorityClassName: high");
-    eventually("the pod has a nominated node", () -> !nominatedNode("high").isEmpty());
-    String first = nominatedNode("high");
+    eventually("the pod has a nominated node", () -> !scheduling.nominatedNode("high").isEmpty());
+    String first = scheduling.nominatedNode("high");
 
     cluster.patch(SchedulingCluster.NODES, first, "status", "status: {allocatable: {cpu: 500m}}");
 
     String other = first.equals("a") ? "b" : "a";
-    eventually("it has the other node", () -> nominatedNode("high").equals(other));
+    eventually("it has the other node", () -> scheduling.nominatedNode("high").equals(other));
     cluster.delete(Pod.TYPE.resource(), "low-" + other, "gracePeriodSeconds: 0");
     scheduling.awaitNode("high", other);
   }

@@ -71,6 +71,10 @@ record SchedulingCluster(TestCluster cluster) {
     return Pod.of(pod(pod)).spec().nodeName();
   }
 
+  String nominatedNode(String pod) {
+    return Pod.of(pod(pod)).status().nominatedNodeName();
+  }
+
   void awaitNode(String pod, String node) {
     eventually(pod + " is on " + node, () -> nodeOf(pod).equals(node));
   }

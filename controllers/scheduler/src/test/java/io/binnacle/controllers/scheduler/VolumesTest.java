@@ -107,7 +107,9 @@ class VolumesTest {
     scheduling.createNode("a", "", "");
     createClaim("never", "external");
     scheduling.createPod("patient", "1500m", claim("never"));
-    eventually("the pod has been promised the node", () -> nominatedNode("patient").equals("a"));
+    eventually(
+        "the pod has been promised the node",
+        () -> scheduling.nominatedNode("patient").equals("a"));
     scheduling.createPod("high", "1", "priorityClassName: high");
     scheduling.awaitNode("high", "a");
     assertThat(AnyObject.of(scheduling.pod("patient")).isBeingDeleted()).isFalse();
@@ -116,7 +118,7 @@ class VolumesTest {
         "patient",
         "0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1"
             + " nodes are available: 1 No preemption victims found for incoming pod.");
-    assertThat(nominatedNode("patient")).isEmpty();
+    assertThat(scheduling.nominatedNode("patient")).isEmpty();
   }
 
   @Test
@@ -124,7 +126,8 @@ class VolumesTest {
     scheduling.createNode("a", "", "");
     createClaim("orphaned", "external");
     scheduling.createPod("db", "1", claim("orphaned"));
-    eventually("the pod has been promised the node", () -> nominatedNode("db").equals("a"));
+    eventually(
+        "the pod has been promised the node", () -> scheduling.nominatedNode("db").equals("a"));
 
     cluster.delete(SchedulingCluster.NODES, "a", "{}");
 
@@ -133,7 +136,7 @@ class VolumesTest {
         "FailedScheduling",
         "running PreBind plugin \"VolumeBinding\": binding volumes: failed to get node \"a\": node"
             + " \"a\" not found");
-    eventually("the pod has no node", () -> nominatedNode("db").isEmpty());
+    eventually("the pod has no node", () -> scheduling.nominatedNode("db").isEmpty());
     assertThat(scheduling.nodeOf("db")).isEmpty();
   }
 
@@ -142,7 +145,8 @@ class VolumesTest {
     scheduling.createNode("a", "", "");
     createClaim("zonal", "external");
     scheduling.createPod("db", "1", claim("zonal"));
-    eventually("the pod has been promised the node", () -> nominatedNode("db").equals("a"));
+    eventually(
+        "the pod has been promised the node", () -> scheduling.nominatedNode("db").equals("a"));
     cluster.patch(SchedulingCluster.NODES, "a", "", "metadata: {labels: {zone: west}}");
     // A pod that needs the label shows that the scheduler has seen it.
     scheduling.createPod("witness", "100m", "nodeSelector: {zone: west}");
@@ -167,10 +171,6 @@ class VolumesTest {
     scheduling.awaitNode("db", "a");
     assertThat(scheduling.pod("db").objects("status", "conditions"))
         .noneMatch(condition -> condition.hasTextAt("SchedulerError", "reason"));
-  }
-
-  private static String nominatedNode(String pod) {
-    return scheduling.pod(pod).text("status", "nominatedNodeName").orElse("");
   }
 
   @Test

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// When the webhooks from files are called, compared with those of the API.
-enum StaticOrder {
+enum StaticWebhookOrder {
   FIRST,
   LAST,
   BY_NAME;
 
   /// @param mutating whether the webhooks are called one after the other, so that an order matters
-  static StaticOrder of(WebhookSettings settings, boolean mutating) throws SpiException {
+  static StaticWebhookOrder of(WebhookSettings settings, boolean mutating) throws SpiException {
     if (settings.staticOrder().isEmpty()) {
       return FIRST;
     }
-    StaticOrder order =
+    StaticWebhookOrder order =
         switch (settings.staticOrder().get()) {
           case "StaticFirst" -> FIRST;
           case "StaticLast" -> LAST;
