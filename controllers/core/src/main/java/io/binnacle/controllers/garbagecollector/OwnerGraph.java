@@ -122,7 +122,7 @@ final class OwnerGraph {
   }
 
   /// As in Kubernetes, an owner is identified by its uid: a changed name or kind causes no check.
-  /// Nor does a new owner that is being deleted.
+  /// Nor does a new owner that is being deleted, unless the reference spells its type differently.
   private void checkNewOwners(Optional<GraphNode> before, GraphNode node) {
     boolean needsCheck = before.filter(isUndecided).isPresent();
     Map<String, OwnerRef> earlierOwners =
@@ -130,7 +130,10 @@ final class OwnerGraph {
     for (OwnerRef owner : node.owners()) {
       String uid = owner.uid();
       if (!earlierOwners.containsKey(uid)) {
-        needsCheck |= ownerOf(node, owner).isEmpty();
+        needsCheck |=
+            ownerOf(node, owner)
+                .filter(found -> found.kind().type().equals(owner.kind()))
+                .isEmpty();
       }
       if (owner.blocksDeletion()
           && deletingDependents.containsKey(uid)

@@ -513,6 +513,19 @@ class GarbageCollectorTest {
   }
 
   @Test
+  void deletesALateDependentAtOnceIfItSpellsTheKindDifferently() {
+    ObjectValue owner = create("spelled-owner");
+    create("spelled-first", ownedBy(owner));
+    setFinalizers("spelled-first", "[example.com/wait]");
+    cluster.delete(CONFIG_MAPS, "spelled-owner", "propagationPolicy: Foreground");
+
+    create("spelled-late", ownedBy(owner).replace("ConfigMap", "configmap"));
+
+    assertThat(exists("spelled-late")).isFalse();
+    assertThat(exists("spelled-owner")).isTrue();
+  }
+
+  @Test
   void keepsADependentWhoseReferenceChangesToAWrongName() {
     ObjectValue owner = create("renamed-owner");
     create("renamed-child", ownedBy(owner));
