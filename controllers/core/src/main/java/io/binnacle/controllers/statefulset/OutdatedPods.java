@@ -17,9 +17,7 @@ import java.util.stream.Stream;
 record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revision, Instant now) {
   /// Returns the pods, the one with the highest ordinal first.
   List<Pod> next(KubernetesFeatures features) {
-    // Without `rollingUpdate`, a pod that is deleted out of order returns with the old template.
-    if (!FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)
-        || !rules.set().spec().updateStrategy().rollingUpdate().isPresent()) {
+    if (!FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)) {
       return nextInOrder().stream().toList();
     }
     List<Pod> outdated =
@@ -30,7 +28,7 @@ record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revis
             .filter(this::needsReplacement)
             .toList();
     long budget = budget(VersionChange.MAX_UNAVAILABLE_ABOVE_PARTITION.isIn(features));
-    if (!VersionChange.UNAVAILABLE_PODS_REPLACED.isIn(features)) {
+    if (!replacesUnavailable(features)) {
       return outdated.stream().limit(budget).toList();
     }
     // Replacing a pod that is unavailable anyway costs nothing, and may repair it.
@@ -38,6 +36,12 @@ record OutdatedPods(StatefulSetRules rules, Map<Integer, Pod> pods, String revis
             outdated.stream().filter(pod -> !isAvailable(pod)),
             outdated.stream().filter(this::isAvailable).limit(budget))
         .toList();
+  }
+
+  /// Whether a pod with an old template is deleted as soon as it is unavailable, even out of order.
+  static boolean replacesUnavailable(KubernetesFeatures features) {
+    return FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)
+        && VersionChange.UNAVAILABLE_PODS_REPLACED.isIn(features);
   }
 
   /// Returns how many more pods may become unavailable. Missing pods are unavailable too.

@@ -26,16 +26,17 @@ record PodReconciliation(
     Revision current,
     Revision update,
     StatefulPods control,
+    KubernetesFeatures features,
     Instant now) {
   /// The maximum number of pods that one reconciliation creates.
   private static final int MAX_CREATIONS = 500;
 
   /// @return the pods that the rolling update has deleted
-  List<Pod> advance(KubernetesFeatures features) throws SpiException, InterruptedException {
+  List<Pod> advance() throws SpiException, InterruptedException {
     if (rules.isRecreate() && deleteAllOutdated()) {
       return List.of();
     }
-    boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel(features);
+    boolean mayReplace = rules.isOrdered() ? advanceInOrder() : advanceInParallel();
     List<Pod> outdated =
         mayReplace && rules.isRollingUpdate()
             ? new OutdatedPods(rules, pods, update.name(), now).next(features)
@@ -81,8 +82,7 @@ record PodReconciliation(
     return false;
   }
 
-  private boolean advanceInParallel(KubernetesFeatures features)
-      throws SpiException, InterruptedException {
+  private boolean advanceInParallel() throws SpiException, InterruptedException {
     boolean deletesFirst = VersionChange.SURPLUS_PODS_DELETED_FIRST.isIn(features);
     if (deletesFirst) {
       deleteSurplus();
@@ -140,7 +140,7 @@ record PodReconciliation(
   private boolean ensure(int ordinal) throws SpiException {
     Optional<Pod> pod = pod(ordinal);
     if (pod.isEmpty()) {
-      control.create(ordinal, rules.isCreatedFromOldTemplate(ordinal) ? current : update);
+      control.create(ordinal, rules.isCreatedFromOldTemplate(ordinal, features) ? current : update);
       return false;
     }
     if (Pods.hasEnded(pod.get())) {

@@ -148,8 +148,8 @@ public final class StatefulSetController extends WorkloadController {
       StatefulPods control =
           new StatefulPods(client, rules, new VolumeClaims(client, rules, volumeClaims));
       List<Pod> replaced =
-          new PodReconciliation(rules, pods, current, update.revision(), control, now)
-              .advance(features);
+          new PodReconciliation(rules, pods, current, update.revision(), control, features, now)
+              .advance();
       int fewerCurrent =
           (int)
               replaced.stream().map(PodIdentity::revisionOf).filter(current.name()::equals).count();

@@ -1,6 +1,7 @@
 package io.binnacle.controllers.statefulset;
 
 import io.binnacle.kinds.pod.Pods;
+import io.binnacle.spi.model.KubernetesFeatures;
 import io.binnacle.views.apps.v1.StatefulSet;
 import io.binnacle.views.core.v1.PersistentVolumeClaim;
 import io.binnacle.views.core.v1.Pod;
@@ -66,11 +67,13 @@ record StatefulSetRules(StatefulSet set) {
   }
 
   /// Whether a missing pod is created from the old template. Without `rollingUpdate` there is no
-  /// partition, and the status shows which pods the rollout has not reached.
-  boolean isCreatedFromOldTemplate(int ordinal) {
+  /// partition, and the status shows which pods the rollout has not reached. If such a pod would be
+  /// deleted at once, it gets the new template: otherwise that could repeat forever.
+  boolean isCreatedFromOldTemplate(int ordinal, KubernetesFeatures features) {
     boolean lacksPartition =
         isRollingUpdate() && !set.spec().updateStrategy().rollingUpdate().isPresent();
-    return lacksPartition
+    boolean isDeletedAtOnce = !isOrdered() && OutdatedPods.replacesUnavailable(features);
+    return lacksPartition && !isDeletedAtOnce
         ? ordinal - firstOrdinal() < set.status().currentReplicas()
         : keepsOldTemplate(ordinal);
   }

@@ -91,13 +91,13 @@ class OutdatedPodsTest {
   }
 
   @Test
-  void keepsTheOrderIfTheStrategyHasNoRollingUpdate() {
+  void replacesAnUnavailablePodFirstIfTheStrategyHasNoRollingUpdate() {
     OutdatedPods outdated =
         new OutdatedPods(rules(3, "{type: RollingUpdate}"), pods("oOO"), "new", Instant.EPOCH);
 
     assertThat(outdated.next(KubernetesRelease.of("1.37").defaults()))
         .map(Pod::name)
-        .containsExactly("2");
+        .containsExactly("0");
   }
 
   @ParameterizedTest

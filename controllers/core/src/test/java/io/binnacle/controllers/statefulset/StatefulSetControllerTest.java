@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag(Tier.FULL)
 class StatefulSetControllerTest {
@@ -385,6 +387,20 @@ class StatefulSetControllerTest {
 
     cluster.delete(PODS, "db-0", "gracePeriodSeconds: 0");
     assertThat(pods()).containsExactly("db-0 v1", "db-1 v1", "db-2 v2");
+    awaitRunning("db-0 v2", "db-1 v2", "db-2 v2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db-0, v2, v1", "db-1, v1, v2"})
+  void aParallelRolloutWithoutAPartitionReplacesALostPodOnce(
+      String lost, String firstImage, String secondImage) {
+    create("v1", 3, "updateStrategy: {type: RollingUpdate}\npodManagementPolicy: Parallel");
+    awaitRunning("db-0 v1", "db-1 v1", "db-2 v1");
+    setImage("v2");
+
+    cluster.delete(PODS, lost, "gracePeriodSeconds: 0");
+
+    assertThat(pods()).containsExactly("db-0 " + firstImage, "db-1 " + secondImage, "db-2 v2");
     awaitRunning("db-0 v2", "db-1 v2", "db-2 v2");
   }
 
