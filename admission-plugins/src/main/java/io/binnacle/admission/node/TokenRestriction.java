@@ -72,20 +72,11 @@ final class TokenRestriction {
     if (result.isUsed()) {
       return;
     }
-    Decision decision =
-        authorizer.authorize(
-            new ResourceAccess(
-                request.user(),
-                AUDIENCE_VERB,
-                "",
-                "v1",
-                audience,
-                "",
-                request.key().namespace(),
-                request.key().name()));
-    boolean isAllowed = decision instanceof Decision.Allow;
-    if (!result.error().isEmpty()
-        && !(isAllowed && VersionChange.AUDIENCE_PERMISSION_OUTWEIGHS_ERROR.isIn(features))) {
+    boolean hasError = !result.error().isEmpty();
+    boolean isAllowed =
+        (!hasError || VersionChange.AUDIENCE_PERMISSION_OUTWEIGHS_ERROR.isIn(features))
+            && mayRequest(request, audience);
+    if (!isAllowed && hasError) {
       throw Refusal.of("error validating audience \"" + audience + "\": " + result.error());
     }
     if (!isAllowed) {
@@ -99,5 +90,19 @@ final class TokenRestriction {
                   + denial
                   + "this audience");
     }
+  }
+
+  private boolean mayRequest(AdmissionRequest request, String audience) throws SpiException {
+    ResourceAccess access =
+        new ResourceAccess(
+            request.user(),
+            AUDIENCE_VERB,
+            "",
+            "v1",
+            audience,
+            "",
+            request.key().namespace(),
+            request.key().name());
+    return authorizer.authorize(access) instanceof Decision.Allow;
   }
 }
