@@ -378,7 +378,7 @@ final class Scheduler {
   ///
   /// @return false if it must be evicted
   private boolean withdraw(PodInfo victim) {
-    if (evictsWhileVolumesBind && suspended.waitsFor(victim.uid(), "VolumeBinding")) {
+    if (evictsWhileVolumesBind && suspended.bindsVolumes(victim.uid())) {
       return false;
     }
     Optional<Step.Bind> step = suspended.remove(victim.uid());

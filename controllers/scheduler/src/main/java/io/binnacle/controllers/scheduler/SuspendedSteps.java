@@ -50,12 +50,12 @@ final class SuspendedSteps {
     steps.add(new Suspended(step.resumed(), seen));
   }
 
-  /// Returns whether a pod has a step with work of a plugin.
-  boolean waitsFor(String uid, String plugin) {
+  /// Returns whether a pod has a step that binds volumes.
+  boolean bindsVolumes(String uid) {
     return steps.stream()
         .filter(next -> next.isOf(uid))
         .flatMap(next -> next.step().work().stream())
-        .anyMatch(work -> work.plugin().equals(plugin));
+        .anyMatch(PreBind::bindsVolumes);
   }
 
   /// Removes the step of a pod.

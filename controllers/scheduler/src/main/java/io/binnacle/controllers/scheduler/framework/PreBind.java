@@ -30,6 +30,11 @@ public interface PreBind {
   /// The name of the plugin that does this work.
   String plugin();
 
+  /// Whether the work gives volumes to claims, which cannot be [undone][#undo].
+  default boolean bindsVolumes() {
+    return false;
+  }
+
   /// Does what can be done now. May block.
   Progress run(TypedClient client) throws SpiException;
 

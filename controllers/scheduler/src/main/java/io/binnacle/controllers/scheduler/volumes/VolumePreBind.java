@@ -57,6 +57,11 @@ final class VolumePreBind implements PreBind {
   }
 
   @Override
+  public boolean bindsVolumes() {
+    return true;
+  }
+
+  @Override
   public Progress run(TypedClient client) throws ApiFailure {
     if (!isWritten) {
       for (PersistentVolume volume : volumes) {
