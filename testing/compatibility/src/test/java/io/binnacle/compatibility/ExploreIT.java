@@ -227,6 +227,17 @@ class ExploreIT {
         .containsPattern("No findings. Faults: \\d passed");
   }
 
+  /// The first three runs agree by chance, and the runs that challenge them show another result.
+  @Test
+  void aDifferenceThatAlsoOccursWithoutFaultsIsNoSuspicion() throws Exception {
+    script(
+        "programs/varying",
+        "echo >> starts; [ $(wc -l < starts) -gt 3 ] || set -- -warm-up 1h; exec plantedbugs \"$@\"");
+
+    assertThat(run(0, EXPLORE + "--step pages-0.yaml --faults down --recovery 1s -- varying"))
+        .contains("differs in status.ready", "No findings. Faults: 1 passed");
+  }
+
   @Test
   void exitsWith2IfTheScenarioCannotRun() throws Exception {
     assertThat(run(2, EXPLORE + "--step pages-0.yaml -- sh -c 'echo broken; exit 3'"))

@@ -113,6 +113,12 @@ final class FaultInvestigation implements FaultTrial.Listener {
     if (!findings.explains(findingOf(first))) {
       learner.challenge(first.step());
     }
+    if (first.isExplainedBy(learner.baseline(), scenario.ignored())) {
+      // The later steps are untried. This ends, because the baseline has grown and has a limit.
+      lasting = List.of();
+      suspicion = Optional.empty();
+      return run(/* confirms= */ true);
+    }
     ParallelLoop.<SpiException>run("repeat", REPEATS, REPEATS, _ -> repeat(first));
     return lasting.isEmpty()
         ? trial(Result.UNCONFIRMED, "did not repeat: " + suspect.describe())

@@ -234,6 +234,7 @@ public final class FaultTrial {
     Set<String> subjects = symptoms.stream().map(Symptom::subject).collect(Collectors.toSet());
     return new TrialOutcome.Diverged(
         run.step(),
+        run.missedStep(),
         run.result().state(),
         symptoms,
         run.fault().get().orElseThrow().description(),

@@ -130,6 +130,10 @@ final class ScenarioRun implements AutoCloseable {
     tolerated = harmless;
   }
 
+  OptionalInt missedStep() {
+    return missedStep;
+  }
+
   /// Whether the current step has deleted an object that still waits for a finalizer.
   boolean hasPendingDeletion() {
     ClusterState state = changes.state();
