@@ -274,6 +274,7 @@ final class RequestComponentsFactory {
         () -> store.dashboard().changes(),
         new ScheduledCopies(
             options.maintenance().backups(),
+            api.objects(),
             storage.encryption(),
             files -> OfflineEncryption.ofBackup(files, runtime.clock())),
         new ObjectRestorer(

@@ -8,8 +8,12 @@ import io.binnacle.cluster.maintenance.BackupDirectory;
 import io.binnacle.cluster.maintenance.BackupSchedule;
 import io.binnacle.encryption.Encryption;
 import io.binnacle.encryption.ValueEncryption;
+import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.memory.RequestMemory;
+import io.binnacle.spi.ObjectReader;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.model.GroupVersionResource;
+import io.binnacle.spi.model.ObjectKey;
 import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
@@ -27,6 +31,7 @@ import java.util.function.Supplier;
 /// Searches the scheduled backups that this server can read. Thread-safe.
 public final class ScheduledCopies {
   private final Optional<BackupSchedule> schedule;
+  private final ObjectReader objects;
   private final Supplier<Encryption> encryption;
   private final Function<RecoveryFiles, ValueEncryption> keysOfBackup;
 
@@ -35,9 +40,11 @@ public final class ScheduledCopies {
   /// @param encryption returns the cluster's current keys
   public ScheduledCopies(
       Optional<BackupSchedule> schedule,
+      ObjectReader objects,
       Supplier<Encryption> encryption,
       Function<RecoveryFiles, ValueEncryption> keysOfBackup) {
     this.schedule = schedule;
+    this.objects = objects;
     this.encryption = encryption;
     this.keysOfBackup = keysOfBackup;
   }
@@ -65,7 +72,7 @@ public final class ScheduledCopies {
       Optional<BackupKey> key =
           source.isPresent() ? Optional.of(source.get().read()) : Optional.empty();
       return new BackupScan(file, key, new BackupScan.Keys(keysOfBackup, this::decrypt))
-          .run(targets, memory, found);
+          .run(cluster(), targets, memory, found);
     } catch (SpiException e) {
       return ScanLine.End.ofBackup(
           file.getFileName().toString(),
@@ -74,6 +81,13 @@ public final class ScheduledCopies {
           List.of(),
           Optional.of(String.valueOf(e.getMessage())));
     }
+  }
+
+  private String cluster() throws SpiException {
+    return Metadata.uid(
+        objects
+            .get(GroupVersionResource.core("namespaces"), new ObjectKey("", "kube-system"))
+            .orElseThrow());
   }
 
   private List<Backup> backups() {

@@ -8,9 +8,12 @@ import io.binnacle.spi.SpiException;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.testing.Polling;
 import io.binnacle.testing.Tier;
+import io.binnacle.undelete.ObjectRef;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -276,9 +279,10 @@ class UndeleteCommandTest {
       ServerHere.run(
           "backup",
           folder.resolve("foreign").toString(),
-          "--include-keys=false",
+          "--key-file=" + key,
           "--data-dir=" + folder.resolve("other"));
     }
+    Instant afterForeign = Instant.now();
     start(flags.toArray(String[]::new));
     createShop();
     ObjectValue secret = get(SHOP + "/secrets/db");
@@ -297,8 +301,17 @@ class UndeleteCommandTest {
     start(flags.toArray(String[]::new));
     Polling.eventually(() -> server.admin().get(SHOP + "?binnacleView=history").status() == 404);
     assertThat(run(1, "undelete ns/typo")).contains("found no copy of Namespace typo");
-    assertThat(run(2, "undelete ns/shop --from " + folder.resolve("foreign")))
+    assertThat(run(2, "undelete ns/shop --from " + folder.resolve("foreign") + withKey))
         .contains("a backup of another cluster");
+    Files.copy(folder.resolve("foreign"), backups.resolve("binnacle-20190101T000000.000Z.backup"));
+    UndeleteClient.Found foreign =
+        new UndeleteClient(server.admin())
+            .searchBackup(
+                List.of(new ObjectRef(ObjectRef.NAMESPACE, "", "default")),
+                Optional.of(afterForeign.toString()));
+    assertThat(foreign.end().source()).contains("binnacle-20190101T000000.000Z.backup");
+    assertThat(foreign.end().failure()).isEmpty();
+    assertThat(foreign.objects()).as("what the server shows of another cluster").isEmpty();
     assertThat(run(1, "undelete ns/shop --from " + folder.resolve("without-keys")))
         .contains("MISSING     /registry/secrets/shop/db");
 
