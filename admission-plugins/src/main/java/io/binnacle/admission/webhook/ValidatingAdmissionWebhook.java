@@ -36,10 +36,25 @@ public final class ValidatingAdmissionWebhook extends WebhookAdmission
 
   @Override
   public Verdict validate(AdmissionRequest request) {
+    return validate(request, this::find);
+  }
+
+  /// An administrator could delete the other webhooks anyway, and they may be what was deleted.
+  @Override
+  public Verdict validateRestored(AdmissionRequest request) {
+    return validate(request, this::findStatic);
+  }
+
+  private interface Search {
+    List<Match> find(AdmissionRequest request, AdmissionContext context) throws RequestRefused;
+  }
+
+  private Verdict validate(AdmissionRequest request, Search search) {
     AdmissionContext context = request.context();
     Optional<Status> refusal;
     try {
-      List<WebhookInvocation> invocations = invocations(request, context);
+      List<WebhookInvocation> invocations =
+          invocations(search.find(request, context), request, context);
       refusal = invocations.isEmpty() ? Optional.empty() : callAll(invocations, context);
     } catch (RequestRefused e) {
       refusal = Optional.of(e.status());
@@ -47,9 +62,9 @@ public final class ValidatingAdmissionWebhook extends WebhookAdmission
     return refusal.<Verdict>map(Verdict.Denied::new).orElse(Verdict.allowed());
   }
 
-  private List<WebhookInvocation> invocations(AdmissionRequest request, AdmissionContext context)
+  private List<WebhookInvocation> invocations(
+      List<Match> matches, AdmissionRequest request, AdmissionContext context)
       throws RequestRefused {
-    List<Match> matches = find(request, context);
     if (matches.isEmpty()) {
       return List.of();
     }

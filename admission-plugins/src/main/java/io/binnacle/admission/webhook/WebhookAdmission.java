@@ -89,11 +89,10 @@ abstract sealed class WebhookAdmission implements Lifecycle, Checkable
   ///
   /// @throws RequestRefused when the configurations are not loaded yet
   List<Match> find(AdmissionRequest request, AdmissionContext admission) throws RequestRefused {
-    if (WebhookExemptions.isExemptFromStaticWebhooks(request)) {
-      return List.of();
-    }
-    if (WebhookExemptions.isExempt(request.resource()) || WebhookExemptions.isExempt(request)) {
-      return configurations.staticWebhooks().find(request, admission);
+    if (WebhookExemptions.isExemptFromStaticWebhooks(request)
+        || WebhookExemptions.isExempt(request.resource())
+        || WebhookExemptions.isExempt(request)) {
+      return findStatic(request, admission);
     }
     return configurations
         .webhooks()
@@ -102,6 +101,14 @@ abstract sealed class WebhookAdmission implements Lifecycle, Checkable
                 new RequestRefused(
                     AdmissionErrors.forbidden(request, "not yet ready to handle request")))
         .find(request, admission);
+  }
+
+  /// Returns those results of [#find] that come from files.
+  List<Match> findStatic(AdmissionRequest request, AdmissionContext admission)
+      throws RequestRefused {
+    return WebhookExemptions.isExemptFromStaticWebhooks(request)
+        ? List.of()
+        : configurations.staticWebhooks().find(request, admission);
   }
 
   /// Calls a webhook.

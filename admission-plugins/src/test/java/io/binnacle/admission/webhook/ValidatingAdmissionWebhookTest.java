@@ -197,4 +197,22 @@ class ValidatingAdmissionWebhookTest {
     assertThat(denied(ofNode).message()).contains("file.example.com");
     assertThat(webhooks.called).containsExactlyInAnyOrder("file", "file", "api");
   }
+
+  @Test
+  void onlyStaticWebhooksJudgeARestoredObject() throws Exception {
+    ValidatingAdmissionWebhook started = startWithManifests();
+    webhooks.store("a", "{url: api}");
+    webhooks.storeInFile("z", "{url: file}");
+    webhooks.answer("api", "{allowed: false}").answer("file", "{allowed: false}");
+
+    Verdict verdict =
+        started.validateRestored(
+            Requests.create(
+                    GroupVersionResource.core("configmaps"),
+                    Notation.object("{metadata: {name: m, namespace: team}}"))
+                .withContext(admission));
+
+    assertThat(denied(verdict).message()).contains("file.example.com");
+    assertThat(webhooks.called).containsExactly("file");
+  }
 }

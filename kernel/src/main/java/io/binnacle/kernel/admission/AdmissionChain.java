@@ -263,7 +263,7 @@ public final class AdmissionChain {
       for (Step<ValidatingAdmission> step : steps.validating()) {
         step.checkDryRun(request);
         ClientThreadLimit.awaitTurn();
-        validate(step, request, scope, admission);
+        validate(step, ValidatingAdmission::validate, request, scope, admission);
       }
       rejected = false;
     } finally {
@@ -271,15 +271,31 @@ public final class AdmissionChain {
     }
   }
 
+  /// Asks the validating plugins about an object that a client restores.
+  ///
+  /// @throws ApiException when a plugin denies the request
+  public void validateRestored(AdmissionRequest request, RequestScope scope) {
+    RequestAdmission admission =
+        new RequestAdmission(request, scope, objects, metrics, /* validating= */ true);
+    for (Step<ValidatingAdmission> step : stepsOf(request).validating()) {
+      validate(step, ValidatingAdmission::validateRestored, request, scope, admission);
+    }
+  }
+
+  private interface Validation {
+    Verdict by(ValidatingAdmission plugin, AdmissionRequest request) throws SpiException;
+  }
+
   private static void validate(
       Step<ValidatingAdmission> step,
+      Validation validation,
       AdmissionRequest request,
       RequestScope scope,
       RequestAdmission admission) {
     long start = System.nanoTime();
     boolean rejected = true;
     try {
-      switch (step.plugin().validate(step.prepare(request, admission))) {
+      switch (validation.by(step.plugin(), step.prepare(request, admission))) {
         case Verdict.Allowed allowed -> step.warn(allowed.warnings(), scope);
         case Verdict.Denied denied -> throw admission.denial(denied.status());
       }

@@ -23,4 +23,9 @@ public interface AdmissionControl {
   /// @param origin the client's request, which collects warnings and audit annotations
   /// @throws io.binnacle.apimachinery.error.ApiException when the request is denied
   void validate(AdmissionRequest request, OperationRequest origin);
+
+  /// Runs validating admission for an object that a client restores.
+  ///
+  /// @throws io.binnacle.apimachinery.error.ApiException when the request is denied
+  void validateRestored(AdmissionRequest request, OperationRequest origin);
 }

@@ -10,6 +10,7 @@ import io.binnacle.kernel.operation.RequestTarget;
 import io.binnacle.kernel.operation.WriteResult;
 import io.binnacle.kernel.rendering.Rendering;
 import io.binnacle.spi.value.ObjectValue;
+import java.util.Optional;
 
 /// POST of an object to its collection.
 public final class CreateOperation implements Operation {
@@ -27,13 +28,15 @@ public final class CreateOperation implements Operation {
   public Response execute(RequestTarget target) {
     OutputFormat format = Negotiation.outputOfWrite(target);
     CreateRequest create = CreateRequest.read(target, decoder);
-    if (Restoration.isActive()) {
+    Optional<Restoration.Origin> origin = Restoration.origin();
+    if (origin.isPresent()) {
       ObjectValue exported = create.objectInNamespace(target);
       WriteResult restored =
           writer.restore(
               target.withName(Metadata.name(exported)),
               create.options(),
-              create.submitted().withObject(exported));
+              create.submitted().withObject(exported),
+              origin.get());
       return rendering.writeResult(target, target.view(), format, restored);
     }
     ObjectValue object = create.withoutSystemFields().objectInNamespace(target);

@@ -8,6 +8,7 @@ import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.apimachinery.error.FieldError;
 import io.binnacle.kernel.catalog.ServedResource;
 import io.binnacle.kernel.catalog.StorageConversion;
+import io.binnacle.kernel.exchange.Restoration;
 import io.binnacle.kernel.operation.EngineOption;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kernel.operation.PreconditionErrors;
@@ -84,7 +85,11 @@ public final class ObjectWriter {
 
   /// Creates an object as another cluster has stored it. That cluster has admitted and prepared the
   /// object; doing so again would reset its status and repeat changes.
-  WriteResult restore(RequestTarget target, WriteOptions options, SubmittedObject submitted) {
+  WriteResult restore(
+      RequestTarget target,
+      WriteOptions options,
+      SubmittedObject submitted,
+      Restoration.Origin origin) {
     WriteRequest write =
         steps.writeRequest(target, options, submitted, ObjectValue.empty(), KnownGoodObject.NONE);
     ObjectValue object =
@@ -98,6 +103,9 @@ public final class ObjectWriter {
                   .resource()
                   .normalize(target.strategy().allocate(object, Optional.empty(), write.context()));
           steps.validateRestored(write, allocated);
+          if (origin == Restoration.Origin.CLIENT) {
+            steps.runAdmissionOfRestored(write, allocated);
+          }
           return commit(write, allocated, UnaryOperator.identity());
         });
   }

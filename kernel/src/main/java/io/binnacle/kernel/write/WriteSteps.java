@@ -384,13 +384,21 @@ public final class WriteSteps {
   void runValidatingAdmission(WriteRequest write, ObjectValue object) {
     RequestTarget target = write.target();
     RequestTrace.completed("preparation and validation");
+    admission.validate(forValidatingAdmission(write, object), target.request());
+    RequestTrace.completed("validating admission");
+  }
+
+  void runAdmissionOfRestored(WriteRequest write, ObjectValue object) {
+    admission.validateRestored(forValidatingAdmission(write, object), write.target().request());
+  }
+
+  private static AdmissionRequest forValidatingAdmission(WriteRequest write, ObjectValue object) {
+    RequestTarget target = write.target();
     ObjectView view = target.view();
     OmittedEmptyFields emptyFields =
         write.creates() ? write.submitted().emptyFields() : OmittedEmptyFields.none();
     ObjectValue seen = target.strategy().forValidatingAdmission(object, emptyFields);
-    admission.validate(
-        write.admissionRequest(view.show(seen), view::showForValidation), target.request());
-    RequestTrace.completed("validating admission");
+    return write.admissionRequest(view.show(seen), view::showForValidation);
   }
 
   /// Returns the object as upstream would read it from its store, whose encoding does not keep

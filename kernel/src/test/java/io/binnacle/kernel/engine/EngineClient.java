@@ -191,5 +191,8 @@ public abstract class EngineClient {
 
     @Override
     public void validate(AdmissionRequest request, OperationRequest origin) {}
+
+    @Override
+    public void validateRestored(AdmissionRequest request, OperationRequest origin) {}
   }
 }

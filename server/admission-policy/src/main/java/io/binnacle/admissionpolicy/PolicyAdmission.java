@@ -100,9 +100,14 @@ abstract sealed class PolicyAdmission<E> implements Lifecycle, Checkable
 
   /// Returns the policies that apply to a request.
   List<SelectedPolicy<E>> select(PolicyRequest request) throws SpiException {
-    PolicyIndex<E> index =
-        isPolicyResource(request.request().resource()) ? policies.staticIndex() : policies.index();
-    return SelectedPolicy.select(index, request, context.objects());
+    return isPolicyResource(request.request().resource())
+        ? selectStatic(request)
+        : SelectedPolicy.select(policies.index(), request, context.objects());
+  }
+
+  /// Returns the policies from files that apply to a request.
+  List<SelectedPolicy<E>> selectStatic(PolicyRequest request) throws SpiException {
+    return SelectedPolicy.select(policies.staticIndex(), request, context.objects());
   }
 
   Authorizer cachingAuthorizer() {

@@ -67,6 +67,13 @@ final class ValidatingPolicies extends PolicyAdmission<ValidatingExpressions>
     return selected.isEmpty() ? Verdict.allowed() : new RequestValidation(request).run(selected);
   }
 
+  /// An administrator could delete the other policies anyway.
+  @Override
+  public Verdict validateRestored(AdmissionRequest admissionRequest) throws SpiException {
+    PolicyRequest request = request(admissionRequest, admissionRequest.context());
+    return new RequestValidation(request).run(selectStatic(request));
+  }
+
   /// The validation of one request by all policies that match it. Confined to the thread of the
   /// request.
   private final class RequestValidation {

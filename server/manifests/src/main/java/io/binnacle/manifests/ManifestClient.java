@@ -52,7 +52,10 @@ public final class ManifestClient {
     dryRun = new LoopbackClient(objects, fieldManager, noting).forDryRun();
     restoring =
         new LoopbackClient(
-            objects, fieldManager, request -> Restoration.during(() -> noting.apply(request)));
+            objects,
+            fieldManager,
+            request ->
+                Restoration.during(Restoration.Origin.CONFIGURATION, () -> noting.apply(request)));
   }
 
   private Response noteWarnings(Response response) {

@@ -24,8 +24,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// Creates an object as it was stored, with its UID and status. The request is validated and
-/// audited like any other of its user, but skips admission, which the object has passed before.
-/// Thread-safe.
+/// audited like any other of its user, but skips most of admission, which the object has passed
+/// before. Thread-safe.
 public final class ObjectRestorer {
   private final Supplier<ResourceCatalog> catalog;
   private final ObjectReader objects;
@@ -33,7 +33,7 @@ public final class ObjectRestorer {
 
   /// @param path the object's path in the API; empty if its kind is not served
   /// @param metadata that of the object which now has this name
-  /// @param rejection why the object is invalid
+  /// @param rejection why the object is invalid or refused
   public record Result(
       Optional<String> path, Optional<ObjectValue> metadata, Optional<String> rejection) {}
 
@@ -61,7 +61,8 @@ public final class ObjectRestorer {
         new LoopbackClient(
             objects,
             "binnacle-undelete",
-            request -> Restoration.during(() -> pipeline.apply(user, request)));
+            request ->
+                Restoration.during(Restoration.Origin.CLIENT, () -> pipeline.apply(user, request)));
     Optional<String> path = Optional.empty();
     try {
       path = Optional.of(ApiPath.ofObject(resource, key, ""));
@@ -75,7 +76,7 @@ public final class ObjectRestorer {
       return new Result(
           path, current.map(ManagedFields::withoutEntries).map(Metadata::of), Optional.empty());
     } catch (ApiFailure e) {
-      if (Set.of(400, 413, 422).contains(e.status().code())) {
+      if (Set.of(400, 401, 403, 413, 422).contains(e.status().code())) {
         return new Result(path, Optional.empty(), Optional.of(e.status().message()));
       }
       throw ApiErrors.unavailable(e.status().message(), 1);

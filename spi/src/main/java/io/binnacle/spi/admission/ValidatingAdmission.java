@@ -18,4 +18,15 @@ public non-sealed interface ValidatingAdmission extends AdmissionPlugin {
   ///
   /// @throws SpiException when the plugin cannot decide; the request fails with 500
   Verdict validate(AdmissionRequest request) throws SpiException;
+
+  /// Allows or denies the creation of an object by `binnacle undelete`, for which no other method
+  /// of admission is called. Allows it by default, because the object was admitted before. But the
+  /// cluster administrator supplies that object, so a rule that must bind administrators too needs
+  /// `return validate(request);` here. A dry run calls this method even if the plugin has [side
+  /// effects][#sideEffects].
+  ///
+  /// @throws SpiException when the plugin cannot decide; the request fails with 500
+  default Verdict validateRestored(AdmissionRequest request) throws SpiException {
+    return Verdict.allowed();
+  }
 }

@@ -39,6 +39,12 @@ final class DispatcherAdapters {
         checks.forEach(check -> check.accept(request));
         chain.validate(request, scope(origin, AdmissionPatchContext.NONE));
       }
+
+      @Override
+      public void validateRestored(AdmissionRequest request, OperationRequest origin) {
+        checks.forEach(check -> check.accept(request));
+        chain.validateRestored(request, scope(origin, AdmissionPatchContext.NONE));
+      }
     };
   }
 

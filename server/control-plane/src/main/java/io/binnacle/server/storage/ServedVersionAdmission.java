@@ -37,12 +37,20 @@ final class ServedVersionAdmission implements AdmissionControl {
 
   @Override
   public void validate(AdmissionRequest request, OperationRequest origin) {
+    asServed(request).ifPresent(served -> next.validate(served, origin));
+  }
+
+  @Override
+  public void validateRestored(AdmissionRequest request, OperationRequest origin) {
+    asServed(request).ifPresent(served -> next.validateRestored(served, origin));
+  }
+
+  /// Returns empty if the request skips admission.
+  private Optional<AdmissionRequest> asServed(AdmissionRequest request) {
     Optional<Hidden> hidden = hidden(request);
-    if (hidden.isEmpty()) {
-      next.validate(request, origin);
-    } else if (hidden.get().beta().isPresent()) {
-      next.validate(hidden.get().inBeta(request), origin);
-    }
+    return hidden.isEmpty()
+        ? Optional.of(request)
+        : hidden.get().beta().map(_ -> hidden.get().inBeta(request));
   }
 
   /// Returns empty if the request is admitted as it is, like that for a disabled stable API.

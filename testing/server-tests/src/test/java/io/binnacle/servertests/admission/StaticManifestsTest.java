@@ -39,7 +39,7 @@ class StaticManifestsTest {
         matchConstraints:
           resourceRules:
           - {apiGroups: ["*"], apiVersions: ["*"], operations: [DELETE], resources: [validatingadmissionpolicybindings]}
-          - {apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: [tokenreviews]}
+          - {apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: [tokenreviews, limitranges]}
         validations: [{expression: "false", message: protected}]
       ---
       apiVersion: admissionregistration.k8s.io/v1
@@ -54,16 +54,7 @@ class StaticManifestsTest {
 
   @Test
   void aStaticPolicyProtectsBindingsUntilItsFileIsDeleted(@TempDir Path folder) throws Exception {
-    Path policies = Files.createDirectory(folder.resolve("policies"));
-    Path policy = Files.writeString(policies.resolve("protect.yaml"), POLICY);
-    Path configuration =
-        Files.writeString(
-            folder.resolve("admission.yaml"),
-            CONFIGURATION.replace("DIRECTORY", policies.toString()));
-    try (TimelessServer server =
-        new TimelessServer(
-            List.of(
-                "--kubernetes-version=1.37", "--admission-control-config-file=" + configuration))) {
+    try (TimelessServer server = start(folder)) {
       String binding = "{metadata: {name: b}, spec: {policyName: p, validationActions: [Deny]}}";
       assertThat(send(server, "POST", BINDINGS, binding)).startsWith("201");
       assertThat(send(server, "DELETE", BINDINGS + "/b", ""))
@@ -73,9 +64,39 @@ class StaticManifestsTest {
       assertThat(send(server, "POST", reviews, "spec: {token: a}")).startsWith("201");
       assertThat(send(server, "GET", "/metrics", "")).containsPattern(RELOADS);
 
-      Files.delete(policy);
+      Files.delete(folder.resolve("policies/protect.yaml"));
       eventually(() -> send(server, "DELETE", BINDINGS + "/b", "").startsWith("200"));
     }
+  }
+
+  @Test
+  void undeleteCannotBypassAStaticPolicy(@TempDir Path folder) throws Exception {
+    String object =
+        """
+        {"apiVersion": "v1", "kind": "%s", "metadata": {"namespace": "default", "name": "forged", "uid": "1"}}
+        """;
+    String restore = "/binnacle/undelete/restore";
+    try (TimelessServer server = start(folder)) {
+      assertThat(send(server, "POST", restore, object.formatted("LimitRange")))
+          .contains("rejection", "denied request: protected");
+      assertThat(send(server, "GET", "/api/v1/namespaces/default/limitranges/forged", ""))
+          .startsWith("404");
+
+      send(server, "POST", restore, object.formatted("ConfigMap"));
+      assertThat(send(server, "GET", "/api/v1/namespaces/default/configmaps/forged", ""))
+          .startsWith("200");
+    }
+  }
+
+  private static TimelessServer start(Path folder) throws Exception {
+    Path policies = Files.createDirectory(folder.resolve("policies"));
+    Files.writeString(policies.resolve("protect.yaml"), POLICY);
+    Path configuration =
+        Files.writeString(
+            folder.resolve("admission.yaml"),
+            CONFIGURATION.replace("DIRECTORY", policies.toString()));
+    return new TimelessServer(
+        List.of("--kubernetes-version=1.37", "--admission-control-config-file=" + configuration));
   }
 
   /// Returns the status code and the body.
