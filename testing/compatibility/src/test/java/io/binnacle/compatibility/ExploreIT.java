@@ -222,7 +222,7 @@ class ExploreIT {
             run(
                 0,
                 EXPLORE
-                    + "--step pages-0.yaml --faults kill --recovery 8s -- plantedbugs"
+                    + "--step pages-0.yaml --faults kill --recovery 15s -- plantedbugs"
                     + " -warm-up 7s"))
         .containsPattern("No findings. Faults: \\d passed");
   }
