@@ -17,6 +17,7 @@ var exemptions = []explanation{
 	isUnmanagedEventOfOtherBudget,
 	isStatusOfFailedBudget,
 	isRevisionOfDeletedStatefulSet,
+	isDeletionOfRecreatedPod,
 	isGenerationOfEvictedDaemonPod,
 	isWaitEventOfNewClaim,
 }
@@ -172,6 +173,20 @@ func isRevisionOfDeletedStatefulSet(o outcome, d difference) bool {
 	}
 	return d.kind == "ControllerRevision" && d.path == "object" && d.subject == absent &&
 		o.reference.has(d.kind, d.name, isOwnerDeleted)
+}
+
+// isDeletionOfRecreatedPod: Kubernetes has created a missing pod from the old template, and deleted it at once.
+func isDeletionOfRecreatedPod(o outcome, d difference) bool {
+	return d.isEvent("StatefulSet", "SuccessfulDelete") && d.subject == absent &&
+		o.subject.has(d.kind, d.name, rollsOutWithoutPartition)
+}
+
+// rollsOutWithoutPartition reports whether Kubernetes can give a missing pod the old template although it replaces that.
+func rollsOutWithoutPartition(set canonicalObject) bool {
+	strategy := get[object](set.actual, "spec", "updateStrategy")
+	return get[string](set.actual, "spec", "podManagementPolicy") == "Parallel" &&
+		strategy["type"] == "RollingUpdate" && strategy["rollingUpdate"] == nil &&
+		get[string](set.actual, "status", "currentRevision") != get[string](set.actual, "status", "updateRevision")
 }
 
 // isGenerationOfEvictedDaemonPod: the DaemonSet controller races with the taint manager to delete the pod, and the

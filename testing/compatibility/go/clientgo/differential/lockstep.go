@@ -19,7 +19,7 @@ const (
 	// settleLimit ends the wait for a cluster that never stops writing.
 	settleLimit = time.Minute
 
-	endlessWrites = "endless writes"
+	endlessWrites, settled = "endless writes", "settled"
 )
 
 // testbed is the clusters.
@@ -165,6 +165,7 @@ func (l *lockstep) settle(quiet time.Duration) outcome {
 			return found
 		}
 	}
+	found.subject = l.ours.snapshot()
 	found.differences = []difference{{"Namespace", placeholder, "activity", activityOf(l.ours), activityOf(l.theirs)}}
 	return found
 }
@@ -173,7 +174,7 @@ func activityOf(s subject) string {
 	if time.Since(s.changedAt()) < settleLimit/2 {
 		return endlessWrites
 	}
-	return "settled"
+	return settled
 }
 
 func both(first, second func()) {

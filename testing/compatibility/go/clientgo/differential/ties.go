@@ -10,13 +10,14 @@ import (
 )
 
 // ties explain choices that Kubernetes leaves to chance, but makes the same way so often that a replay seldom shows
-// another result. The clusters have other objects afterwards, so the scenario ends.
+// another result, and one loop in Kubernetes. The clusters have other objects afterwards, so the scenario ends.
 var ties = []explanation{
 	isOrderOfDaemonSetRollout,
 	isRaceWithForegroundFinalizer,
 	isVictimAmongUnstartedPods,
 	isRaceOfAdoptionWithScheduler,
 	isRaceOfScalingWithRollout,
+	isEndlessReplacement,
 }
 
 func (o outcome) unexplained() []difference {
@@ -184,4 +185,10 @@ func activePhases(s snapshot) map[string]int {
 func number(text string) float64 {
 	value, _ := strconv.ParseFloat(text, 64)
 	return value
+}
+
+// isEndlessReplacement: Kubernetes keeps creating a StatefulSet's pod from the old template and deleting it.
+func isEndlessReplacement(o outcome, d difference) bool {
+	return d.subject == settled && d.reference == endlessWrites &&
+		slices.ContainsFunc(o.subject.ofKind("StatefulSet"), rollsOutWithoutPartition)
 }

@@ -20,6 +20,8 @@ import (
 type scene struct {
 	cause                                 string
 	earlier, previous, subject, reference []string
+	// activity is that of Binnacle and of Kubernetes, if one has not settled.
+	activity []string
 }
 
 // nearMisses are changes to a scene, by what they mean.
@@ -62,6 +64,9 @@ func (s scene) outcome() outcome {
 	o := outcome{cause: parse(s.cause), previous: state(s.previous...), subject: state(s.subject...), reference: state(s.reference...)}
 	o.history = []result{{state: state(s.earlier...)}, {state: o.previous}}
 	o.differences = compare(o.subject, o.reference)
+	if s.activity != nil {
+		o.differences = []difference{{"Namespace", placeholder, "activity", s.activity[0], s.activity[1]}}
+	}
 	return o
 }
 
@@ -156,6 +161,8 @@ const (
 	rollingSet  = `{kind: DaemonSet, metadata: {name: web}, status: {updatedNumberScheduled: 1, desiredNumberScheduled: 2}}`
 	placedClaim = `{kind: PersistentVolumeClaim, metadata: {name: data, annotations: {volume.kubernetes.io/selected-node: a}}}`
 	deployment  = `{kind: Deployment, metadata: {name: web}, spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 50%}}}}`
+	parallelSet = `{kind: StatefulSet, metadata: {name: web}, status: {currentRevision: old, updateRevision: new},
+		spec: {podManagementPolicy: Parallel, updateStrategy: {type: RollingUpdate}}}`
 )
 
 func choice(budget string) string {
@@ -292,6 +299,25 @@ var examples = []example{
 			"the StatefulSet is not being deleted": replace("deletionTimestamp", "creationTimestamp"),
 			"Binnacle has the revision":            swap,
 			"it belongs to a DaemonSet":            replace("StatefulSet", "DaemonSet"),
+		},
+	},
+	{
+		isDeletionOfRecreatedPod,
+		scene{subject: list(parallelSet), reference: list(parallelSet, "StatefulSet web SuccessfulDelete web-1")},
+		nearMisses{
+			"Binnacle has the Event":  swap,
+			"the pods are ordered":    replace("Parallel", "OrderedReady"),
+			"there is a partition":    replace("RollingUpdate", "RollingUpdate, rollingUpdate: {partition: 0}"),
+			"the strategy is another": replace("RollingUpdate", "OnDelete"),
+			"no rollout is under way": replace("new", "old"),
+		},
+	},
+	{
+		isEndlessReplacement,
+		scene{subject: list(parallelSet), activity: list(settled, endlessWrites)},
+		nearMisses{
+			"Binnacle keeps writing too": func(s *scene) { s.activity = list(endlessWrites, endlessWrites) },
+			"the pods are ordered":       replace("Parallel", "OrderedReady"),
 		},
 	},
 	{isGenerationOfEvictedDaemonPod, scene{subject: list(evictedPod(false)), reference: list(evictedPod(true))}, nearMisses{
