@@ -6,5 +6,5 @@ steps:
   - {"do":"kubelet"}
   - {"do":"patch","kind":"StatefulSet","with":{"spec":{"template":{"spec":{"containers":[{"image":"broken","name":"main"}]}}}}}
   - {"do":"kubelet"}
-  - {"do":"delete","kind":"Pod","name":"web-1","with":{"gracePeriodSeconds":0}}
+  - {"do":"delete","kind":"Pod","name":"web-0","with":{"gracePeriodSeconds":0}}
   - {"do":"kubelet"}
