@@ -3,6 +3,7 @@ package io.binnacle.undelete;
 import io.binnacle.apimachinery.apply.ManagedFields;
 import io.binnacle.apimachinery.client.ApiPath;
 import io.binnacle.apimachinery.error.ApiErrors;
+import io.binnacle.apimachinery.error.ApiException;
 import io.binnacle.controllermanager.client.LoopbackClient;
 import io.binnacle.kernel.catalog.ResourceCatalog;
 import io.binnacle.kernel.catalog.ServedResource;
@@ -32,7 +33,8 @@ public final class ObjectRestorer {
   private final BiFunction<UserInfo, RawRequest, Response> pipeline;
 
   /// @param path the object's path in the API; empty if its kind is not served
-  /// @param metadata that of the object which now has this name
+  /// @param metadata that of the object which now has this name; empty in a dry run, and if an
+  ///   admission rule needs the object's namespace, which does not exist yet
   /// @param rejection why the object is invalid or refused
   public record Result(
       Optional<String> path, Optional<ObjectValue> metadata, Optional<String> rejection) {}
@@ -76,11 +78,21 @@ public final class ObjectRestorer {
       return new Result(
           path, current.map(ManagedFields::withoutEntries).map(Metadata::of), Optional.empty());
     } catch (ApiFailure e) {
+      if (lacksNamespace(e, key)) {
+        return new Result(path, Optional.empty(), Optional.empty());
+      }
       if (Set.of(400, 401, 403, 413, 422).contains(e.status().code())) {
         return new Result(path, Optional.empty(), Optional.of(e.status().message()));
       }
       throw ApiErrors.unavailable(e.status().message(), 1);
     }
+  }
+
+  /// A policy reports this only in the message of its denial.
+  private static boolean lacksNamespace(ApiFailure failure, ObjectKey key) {
+    ApiException notFound =
+        ApiErrors.notFound(GroupVersionResource.core("namespaces"), key.namespace());
+    return failure.status().message().contains(notFound.status().message());
   }
 
   /// Prefers the stored version, which may need no conversion webhook.

@@ -112,8 +112,10 @@ public final class UndeleteCommand {
               .formatted(Plan.objects((int) plan.problems()), ALLOW_INCOMPLETE.name()));
     }
     if (!isDryRun) {
-      new Undeletion(client, targets).run(plan);
-      call.print("Restored " + Plan.objects(plan.missing().size()) + ".");
+      List<ObjectRef> recreated = new Undeletion(client, targets).run(plan);
+      recreated.forEach(
+          name -> call.warn(name + " is not restored: a controller has just created it again"));
+      call.print("Restored " + Plan.objects(plan.missing().size() - recreated.size()) + ".");
     }
   }
 

@@ -29,6 +29,8 @@ final class Undeletion {
   /// The objects that are back, and held, with their paths.
   private final Map<ObjectRef, String> held = new HashMap<>();
 
+  private final List<ObjectRef> recreated = new ArrayList<>();
+
   private interface Step {
     boolean run() throws SpiException;
   }
@@ -38,7 +40,8 @@ final class Undeletion {
     this.targets = targets;
   }
 
-  void run(Plan plan) throws SpiException {
+  /// Returns the objects that a controller has created anew before they could be restored.
+  List<ObjectRef> run(Plan plan) throws SpiException {
     List<Copy> order = RestoreOrder.of(plan.copies());
     restoreAll(order);
     // While a target is held, a new run looks at all the others again.
@@ -49,10 +52,12 @@ final class Undeletion {
             .toList()) {
       retried(copy, () -> release(Objects.requireNonNull(held.get(copy.name()))));
     }
+    return List.copyOf(recreated);
   }
 
   private void restoreAll(List<Copy> order) throws SpiException {
-    // These wait for a conversion webhook whose workload comes later, or for what does.
+    // These wait for their namespace, for a conversion webhook whose workload comes later, or for
+    // what does.
     List<Copy> postponed = new ArrayList<>();
     Set<String> awaitedOwners = new HashSet<>();
     for (Copy copy : order) {
@@ -83,11 +88,21 @@ final class Undeletion {
     }
     String path =
         result.path().orElseThrow(() -> new ClientException("the server does not serve its kind"));
-    ObjectValue current = ObjectValue.of("metadata", result.metadata().orElseThrow());
-    if (!Metadata.uid(current).equals(copy.uid())) {
-      throw failure(copy, "another object has just taken its name");
+    if (mayPostpone && result.metadata().isEmpty()) {
+      return false;
     }
-    if (Hold.isOn(current)) {
+    ObjectValue current =
+        ObjectValue.of(
+            "metadata",
+            result
+                .metadata()
+                .orElseThrow(() -> new ClientException("its namespace does not exist")));
+    if (!Metadata.uid(current).equals(copy.uid())) {
+      if (!Planner.isOfEveryNamespace(copy.name())) {
+        throw failure(copy, "another object has just taken its name");
+      }
+      recreated.add(copy.name());
+    } else if (Hold.isOn(current)) {
       held.put(copy.name(), path);
     }
     return true;

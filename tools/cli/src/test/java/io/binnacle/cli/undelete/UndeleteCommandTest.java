@@ -256,6 +256,63 @@ class UndeleteCommandTest {
   }
 
   @Test
+  void aPolicyFromAFileJudgesTheObjectsOnceTheirNamespaceIsBack() throws Exception {
+    Path policies = Files.createDirectory(folder.resolve("policies"));
+    Files.writeString(
+        policies.resolve("policy.yaml"),
+        """
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: labels.static.k8s.io}
+        spec:
+          matchConstraints:
+            namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
+            resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: ["*"]}]
+          validations: [{expression: "!has(object.metadata.annotations) || !('banned' in object.metadata.annotations)"}]
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: labels.static.k8s.io}
+        spec: {policyName: labels.static.k8s.io, validationActions: [Deny]}
+        """);
+    Path admission =
+        Files.writeString(
+            folder.resolve("admission.yaml"),
+            """
+            apiVersion: apiserver.config.k8s.io/v1
+            kind: AdmissionConfiguration
+            plugins:
+            - name: ValidatingAdmissionPolicy
+              configuration:
+                apiVersion: apiserver.config.k8s.io/v1
+                kind: ValidatingAdmissionPolicyConfiguration
+                staticManifestsDir: '%s'
+            """
+                .formatted(policies));
+    start("--store=memory", "--admission-control-config-file=" + admission);
+    createShop();
+    create(SHOP + "/configmaps", "metadata: {name: late}");
+    server
+        .admin()
+        .send(
+            "PUT",
+            SHOP + "/configmaps/late",
+            "application/yaml",
+            "metadata: {name: late, annotations: {banned: a}}")
+        .object();
+    Polling.eventually(() -> exists(SHOP + "/serviceaccounts/default"));
+    ObjectValue secret = get(SHOP + "/secrets/db");
+    delete(SHOP);
+
+    assertThat(run(1, "undelete ns/shop"))
+        .contains("cannot restore ConfigMap shop/late", "failed expression");
+    run(0, "undelete ns/shop --skip configmap/late");
+
+    assertThat(comparable(get(SHOP + "/secrets/db"))).isEqualTo(comparable(secret));
+    assertThat(exists(SHOP + "/configmaps/late")).isFalse();
+  }
+
+  @Test
   void afterCompactionAndAKeyRotationTheBackupsHaveTheObjects() throws Exception {
     Path key = Files.write(folder.resolve("key"), new byte[32]);
     Path encryption =
