@@ -73,7 +73,7 @@ record StatefulSetRules(StatefulSet set) {
     boolean lacksPartition =
         isRollingUpdate() && !set.spec().updateStrategy().rollingUpdate().isPresent();
     boolean isDeletedAtOnce = !isOrdered() && OutdatedPods.replacesUnavailable(features);
-    return lacksPartition && !isDeletedAtOnce
+    return (lacksPartition && !isDeletedAtOnce)
         ? ordinal - firstOrdinal() < set.status().currentReplicas()
         : keepsOldTemplate(ordinal);
   }
