@@ -17,6 +17,7 @@ var ties = []explanation{
 	isVictimAmongUnstartedPods,
 	isRaceOfAdoptionWithScheduler,
 	isRaceOfScalingWithRollout,
+	isRecreatedOldPod,
 	isEndlessReplacement,
 }
 
@@ -187,7 +188,30 @@ func number(text string) float64 {
 	return value
 }
 
-// isEndlessReplacement: Kubernetes keeps creating a StatefulSet's pod from the old template and deleting it.
+// isRecreatedOldPod: as in isDeletionOfRecreatedPod, but the scheduler has bound the pod first, so it is still terminating.
+func isRecreatedOldPod(o outcome, d difference) bool {
+	hasRevision := func(s snapshot, pod canonicalObject, field string) bool {
+		return slices.ContainsFunc(s.ownersOf(pod), func(set canonicalObject) bool {
+			return rollsOutWithoutPartition(set) &&
+				get[string](set.actual, "status", field) == get[string](pod.actual, "metadata", "labels", "controller-revision-hash")
+		})
+	}
+	isNew := func(pod canonicalObject) bool {
+		return !pod.isBeingDeleted() && hasRevision(o.subject, pod, "updateRevision")
+	}
+	isRecreated := func(pod canonicalObject) bool {
+		return pod.isBeingDeleted() && get[string](pod.actual, "status", "phase") == "Pending" &&
+			hasRevision(o.reference, pod, "currentRevision") && o.subject.has("Pod", pod.alias, isNew)
+	}
+	if d.kind == "StatefulSet" {
+		return d.isAt(".status.updatedReplicas") && slices.ContainsFunc(o.reference.ofKind("Pod"), isRecreated)
+	}
+	isOfTemplate := d.isAt(".metadata.labels.controller-revision-hash", ".spec.containers[0].image") ||
+		strings.HasPrefix(d.path, ".metadata.annotations")
+	return d.kind == "Pod" && (isOfTemplate || d.isAt(deletion...)) && o.reference.has(d.kind, d.name, isRecreated)
+}
+
+// isEndlessReplacement: if that pod finds no node, Kubernetes keeps creating and deleting it.
 func isEndlessReplacement(o outcome, d difference) bool {
 	return d.subject == settled && d.reference == endlessWrites &&
 		slices.ContainsFunc(o.subject.ofKind("StatefulSet"), rollsOutWithoutPartition)

@@ -179,6 +179,11 @@ func evictedPod(isCurrent bool) string {
 		status: {conditions: [{type: DisruptionTarget, reason: DeletionByTaintManager, observedGeneration: %t}]}}`, isCurrent)
 }
 
+func statefulPod(revision, metadata string) string {
+	return fmt.Sprintf(`{kind: Pod, status: {phase: Pending},
+		metadata: {%s name: web-0, labels: {controller-revision-hash: %s}, ownerReferences: [{uid: web}]}}`, metadata, revision)
+}
+
 func daemonPod(node, image string) string {
 	return fmt.Sprintf(`{kind: Pod, metadata: {name: web-*}, spec: {nodeName: $NS-%s, image: %s}}`, node, image)
 }
@@ -310,6 +315,20 @@ var examples = []example{
 			"there is a partition":    replace("RollingUpdate", "RollingUpdate, rollingUpdate: {partition: 0}"),
 			"the strategy is another": replace("RollingUpdate", "OnDelete"),
 			"no rollout is under way": replace("new", "old"),
+		},
+	},
+	{
+		isRecreatedOldPod,
+		scene{
+			subject:   list(parallelSet, statefulPod("new", "")),
+			reference: list(parallelSet, statefulPod("old", "deletionTimestamp: now,")),
+		},
+		nearMisses{
+			"Binnacle has the old pod":      swap,
+			"Binnacle keeps the old pod":    replaceOurs("hash: new", "hash: old"),
+			"the pod has run":               replace("Pending", "Running"),
+			"Kubernetes keeps the old pod":  replace("deletionTimestamp: now,", ""),
+			"the StatefulSet has the block": replace("RollingUpdate", "RollingUpdate, rollingUpdate: {partition: 0}"),
 		},
 	},
 	{
