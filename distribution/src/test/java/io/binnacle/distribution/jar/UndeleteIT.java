@@ -272,6 +272,10 @@ class UndeleteIT {
 
   private static ObjectValue comparable(String name, ObjectValue object) {
     ObjectValue stable = object.withoutAt("metadata", "resourceVersion");
+    if (name.startsWith("/api/v1/persistentvolumeclaims ")) {
+      // The condition Unused follows the Pods, which are new.
+      return stable.withoutAt("status", "conditions").withoutAt("metadata", "managedFields");
+    }
     return WITH_LIVE_STATUS.stream().anyMatch(path -> name.startsWith(path + " "))
         ? stable.without("status").withoutAt("metadata", "managedFields")
         : stable;
