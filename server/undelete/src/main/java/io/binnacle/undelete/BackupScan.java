@@ -19,7 +19,6 @@ import io.binnacle.spi.value.Bytes;
 import io.binnacle.spi.value.ObjectValue;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,15 +29,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Reads the targets and what belongs to them from a backup, in at most two passes after it has
-/// found the backup's cluster. Its memory does not depend on the size of the values. Confined to
-/// one thread.
+/// Reads the targets and what belongs to them from a backup, in at most two passes. Its memory does
+/// not depend on the size of the values. Confined to one thread.
 public final class BackupScan {
-  private static final Bytes KUBE_SYSTEM = Bytes.utf8(StorageKeys.ROOT + "namespaces/kube-system");
+  private static final ObjectRef KUBE_SYSTEM =
+      new ObjectRef(ObjectRef.NAMESPACE, "", "kube-system");
 
   private final Path file;
   private final Optional<BackupKey> key;
   private final Keys keys;
+  private Optional<String> cluster = Optional.empty();
 
   /// Decrypts what the store had encrypted.
   ///
@@ -57,50 +57,55 @@ public final class BackupScan {
   }
 
   /// Objects reach the consumer before the end of the file has been verified.
-  ///
-  /// @param cluster the UID of the namespace `kube-system`. Nothing is found in a backup that has
-  ///   another one: clusters can share a directory and a key, but not their administrators
   public ScanLine.End run(
-      String cluster, List<ObjectRef> targets, RequestMemory memory, Consumer<ObjectValue> found)
-      throws SpiException {
-    List<String> uids = new ArrayList<>();
-    BackupHeader header =
-        read(
-            KUBE_SYSTEM::equals,
-            (_, plain) -> plain.map(Selection::identityOf).map(Metadata::uid).ifPresent(uids::add),
-            () -> !uids.isEmpty());
-    return ScanLine.End.ofBackup(
-        file.getFileName().toString(),
-        header.created(),
-        uids.stream().findFirst(),
-        uids.contains(cluster) ? search(targets, memory, found) : List.of(),
-        Optional.empty());
-  }
-
-  /// Returns the keys of the objects that cannot be decrypted.
-  private List<String> search(
       List<ObjectRef> targets, RequestMemory memory, Consumer<ObjectValue> found)
       throws SpiException {
     Selection selection = new Selection(targets, memory);
-    read(
-        Selection::isCandidate,
-        (name, plain) -> {
-          if (plain.isEmpty()) {
-            selection.addUnreadable(name);
-          } else if (selection.add(name, Selection.identityOf(plain.get()))) {
-            found.accept(JsonReader.readStored(plain.get().unsafeArray()));
-          }
-        },
-        () -> false);
+    BackupHeader header =
+        read(
+            Selection::isCandidate,
+            (name, plain) ->
+                plain.ifPresentOrElse(
+                    value -> select(selection, name, value, found),
+                    () -> selection.addUnreadable(name)));
     Set<Bytes> dependents =
         selection.dependents().stream().map(Selection.Member::key).collect(Collectors.toSet());
     if (!dependents.isEmpty()) {
       read(
           dependents::contains,
-          (_, plain) -> found.accept(JsonReader.readStored(plain.orElseThrow().unsafeArray())),
-          () -> false);
+          (_, plain) -> found.accept(JsonReader.readStored(plain.orElseThrow().unsafeArray())));
     }
-    return selection.unreadable();
+    return ScanLine.End.ofBackup(
+        file.getFileName().toString(),
+        header.created(),
+        cluster,
+        selection.unreadable(),
+        Optional.empty());
+  }
+
+  /// Reads only as far as the namespace `kube-system`, and returns its UID.
+  Optional<String> readCluster() throws SpiException {
+    Bytes name = Bytes.utf8(StorageKeys.ROOT + "namespaces/kube-system");
+    read(
+        name::equals,
+        (_, plain) -> cluster = plain.map(Selection::identityOf).map(Metadata::uid),
+        () -> cluster.isPresent());
+    return cluster;
+  }
+
+  private void select(Selection selection, Bytes name, Bytes value, Consumer<ObjectValue> found) {
+    ObjectValue identity = Selection.identityOf(value);
+    if (ObjectRef.of(identity).equals(KUBE_SYSTEM)) {
+      cluster = Optional.of(Metadata.uid(identity));
+    }
+    if (selection.add(name, identity)) {
+      found.accept(JsonReader.readStored(value.unsafeArray()));
+    }
+  }
+
+  private BackupHeader read(Predicate<Bytes> wanted, BiConsumer<Bytes, Optional<Bytes>> reader)
+      throws SpiException {
+    return read(wanted, reader, () -> false);
   }
 
   /// @param isDone ends the pass early, which leaves the rest of the file unverified

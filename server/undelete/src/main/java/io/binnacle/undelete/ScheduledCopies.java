@@ -71,8 +71,17 @@ public final class ScheduledCopies {
       Optional<BackupKeySource> source = schedule.flatMap(BackupSchedule::key);
       Optional<BackupKey> key =
           source.isPresent() ? Optional.of(source.get().read()) : Optional.empty();
-      return new BackupScan(file, key, new BackupScan.Keys(keysOfBackup, this::decrypt))
-          .run(cluster(), targets, memory, found);
+      BackupScan scan = new BackupScan(file, key, new BackupScan.Keys(keysOfBackup, this::decrypt));
+      // Clusters can share a directory and a key, but not their administrators.
+      Optional<String> cluster = scan.readCluster();
+      return cluster.equals(Optional.of(cluster()))
+          ? scan.run(targets, memory, found)
+          : ScanLine.End.ofBackup(
+              file.getFileName().toString(),
+              newest.get().created(),
+              cluster,
+              List.of(),
+              Optional.empty());
     } catch (SpiException e) {
       return ScanLine.End.ofBackup(
           file.getFileName().toString(),

@@ -33,7 +33,7 @@ final class CopyFinder {
 
   /// Searches a backup that the user has named.
   interface BackupFileSearch {
-    UndeleteClient.Found run(String cluster, List<ObjectRef> targets) throws SpiException;
+    UndeleteClient.Found run(List<ObjectRef> targets) throws SpiException;
   }
 
   CopyFinder(
@@ -57,7 +57,7 @@ final class CopyFinder {
       }
     }
     if (file.isPresent() && !histories.isEmpty()) {
-      addFile(file.get().run(cluster(), List.copyOf(histories.keySet())));
+      addFile(file.get().run(List.copyOf(histories.keySet())));
     } else {
       addScheduledBackups();
       histories.forEach(this::addHistory);
@@ -129,7 +129,7 @@ final class CopyFinder {
 
   private void addFile(UndeleteClient.Found backup) throws SpiException {
     String name = backup.end().source().orElse("");
-    if (!backup.end().cluster().equals(Optional.of(cluster()))) {
+    if (!isOfThisCluster(backup)) {
       throw CommandErrors.usage(
           name + " is a backup of another cluster: its namespace kube-system has another UID");
     }
@@ -162,9 +162,11 @@ final class CopyFinder {
         && history.end().unreadable().isEmpty();
   }
 
-  private String cluster() throws SpiException {
-    return Metadata.uid(
-        kinds.get(new ObjectRef(ObjectRef.NAMESPACE, "", "kube-system")).orElseThrow());
+  private boolean isOfThisCluster(UndeleteClient.Found backup) throws SpiException {
+    return kinds
+        .get(new ObjectRef(ObjectRef.NAMESPACE, "", "kube-system"))
+        .map(Metadata::uid)
+        .equals(backup.end().cluster());
   }
 
   private void addScheduledBackups() throws SpiException {
@@ -180,7 +182,10 @@ final class CopyFinder {
         break;
       }
       backup.end().failure().ifPresent(reason -> warnings.accept("skipped a backup: " + reason));
-      List<ObjectRef> present = wanted.stream().filter(target -> isIn(backup, target)).toList();
+      List<ObjectRef> present =
+          isOfThisCluster(backup)
+              ? wanted.stream().filter(target -> isIn(backup, target)).toList()
+              : List.of();
       if (!present.isEmpty()) {
         addBackup(present.equals(wanted) ? backup : client.searchBackup(present, olderThan));
         wanted.removeAll(present);

@@ -160,9 +160,9 @@ public final class UndeleteCommand {
             files -> OfflineEncryption.ofBackup(files, Clock.systemUTC()), client::decrypt);
     BackupScan scan = new BackupScan(arguments.path(FROM.name()), key, keys);
     return Optional.of(
-        (cluster, targets) -> {
+        targets -> {
           List<ObjectValue> objects = new ArrayList<>();
-          ScanLine.End end = scan.run(cluster, targets, RequestMemory.UNLIMITED, objects::add);
+          ScanLine.End end = scan.run(targets, RequestMemory.UNLIMITED, objects::add);
           return new UndeleteClient.Found(objects, end);
         });
   }
