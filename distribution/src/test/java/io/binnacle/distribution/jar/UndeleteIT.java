@@ -9,6 +9,7 @@ import io.binnacle.distribution.jar.ListedCluster.Server;
 import io.binnacle.kernel.operation.Metadata;
 import io.binnacle.kinds.pod.Pods;
 import io.binnacle.spi.SpiException;
+import io.binnacle.spi.value.ListValue;
 import io.binnacle.spi.value.ObjectValue;
 import io.binnacle.spi.value.Value;
 import io.binnacle.testing.Polling;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -273,12 +275,35 @@ class UndeleteIT {
   private static ObjectValue comparable(String name, ObjectValue object) {
     ObjectValue stable = object.withoutAt("metadata", "resourceVersion");
     if (name.startsWith("/api/v1/persistentvolumeclaims ")) {
-      // The condition Unused follows the Pods, which are new.
-      return stable.withoutAt("status", "conditions").withoutAt("metadata", "managedFields");
+      return withoutTimesOfUse(stable);
     }
     return WITH_LIVE_STATUS.stream().anyMatch(path -> name.startsWith(path + " "))
         ? stable.without("status").withoutAt("metadata", "managedFields")
         : stable;
+  }
+
+  /// The condition Unused follows the Pods, which are new. The time of its manager's entry decides
+  /// the order of the entries.
+  private static ObjectValue withoutTimesOfUse(ObjectValue claim) {
+    List<Value> conditions =
+        claim.objects("status", "conditions").stream()
+            .<Value>map(
+                each ->
+                    each.hasTextAt("Unused", "type") ? each.without("lastTransitionTime") : each)
+            .toList();
+    List<Value> managers =
+        claim.objects("metadata", "managedFields").stream()
+            .map(
+                each ->
+                    each.at("fieldsV1", "f:status", "f:conditions").isPresent()
+                        ? each.without("time")
+                        : each)
+            .sorted(Comparator.comparing(each -> each.without("time").toJson()))
+            .map(Value.class::cast)
+            .toList();
+    return claim
+        .withAt(new ListValue(conditions), "status", "conditions")
+        .withAt(new ListValue(managers), "metadata", "managedFields");
   }
 
   /// The command's heap is a tenth of the backup.
