@@ -32,8 +32,7 @@ import java.util.stream.Collectors;
 /// Reads the targets and what belongs to them from a backup, in at most two passes. Its memory does
 /// not depend on the size of the values. Confined to one thread.
 public final class BackupScan {
-  private static final ObjectRef KUBE_SYSTEM =
-      new ObjectRef(ObjectRef.NAMESPACE, "", "kube-system");
+  private static final Bytes KUBE_SYSTEM = Bytes.utf8(StorageKeys.ROOT + "namespaces/kube-system");
 
   private final Path file;
   private final Optional<BackupKey> key;
@@ -85,9 +84,8 @@ public final class BackupScan {
 
   /// Reads only as far as the namespace `kube-system`, and returns its UID.
   Optional<String> readCluster() throws SpiException {
-    Bytes name = Bytes.utf8(StorageKeys.ROOT + "namespaces/kube-system");
     read(
-        name::equals,
+        KUBE_SYSTEM::equals,
         (_, plain) -> cluster = plain.map(Selection::identityOf).map(Metadata::uid),
         () -> cluster.isPresent());
     return cluster;
@@ -95,7 +93,7 @@ public final class BackupScan {
 
   private void select(Selection selection, Bytes name, Bytes value, Consumer<ObjectValue> found) {
     ObjectValue identity = Selection.identityOf(value);
-    if (ObjectRef.of(identity).equals(KUBE_SYSTEM)) {
+    if (name.equals(KUBE_SYSTEM)) {
       cluster = Optional.of(Metadata.uid(identity));
     }
     if (selection.add(name, identity)) {

@@ -182,10 +182,7 @@ final class CopyFinder {
         break;
       }
       backup.end().failure().ifPresent(reason -> warnings.accept("skipped a backup: " + reason));
-      List<ObjectRef> present =
-          isOfThisCluster(backup)
-              ? wanted.stream().filter(target -> isIn(backup, target)).toList()
-              : List.of();
+      List<ObjectRef> present = wanted.stream().filter(target -> isIn(backup, target)).toList();
       if (!present.isEmpty()) {
         addBackup(present.equals(wanted) ? backup : client.searchBackup(present, olderThan));
         wanted.removeAll(present);
