@@ -137,11 +137,6 @@ public record TestNetwork(
   }
 
   @Override
-  public List<String> peerAddresses() {
-    return List.of();
-  }
-
-  @Override
   public Map<String, String> founders() {
     return Map.of();
   }
