@@ -125,12 +125,13 @@ class TablesTest {
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
     long revision = BackupWriter.write(snapshot, source.maintenance()::snapshot);
 
+    // The amount follows the clock, so it differs each time, and can even shrink.
     restore(snapshot, 100);
+    restore(snapshot, 200);
     restore(snapshot, 100);
-    assertThatThrownBy(() -> restore(snapshot, 200)).hasMessageContaining("with other data");
     PostgresBackend restored = servers.start(config, "a");
     assertThatThrownBy(() -> restore(snapshot, 100)).hasMessageContaining("a running server");
-    assertThat(put(restored, "/key", "2")).isEqualTo(revision + 101);
+    assertThat(put(restored, "/key", "2")).isEqualTo(revision + 201);
   }
 
   private void restore(ByteArrayOutputStream snapshot, long revisionBump) throws Exception {
