@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.gson.Gson;
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.Checkout;
 import io.binnacle.testing.Polling;
 import io.binnacle.testing.ProcessResult;
@@ -43,8 +42,7 @@ class ExploreIT {
     copy("testing/compatibility/go/newest/plantedbugs", directory);
     Path programs =
         GoProgram.linkAll(List.of(GoProgram.PLANTED_BUGS, GoProgram.KUBECTL), directory);
-    List<String> java = JarServer.command();
-    java.addAll(1, IsolatedScript.jvmOptions());
+    List<String> java = IsolatedScript.binnacleCommand();
     script("programs/binnacle", "exec '" + String.join("' '", java) + "' \"$@\"");
     variables.put("PATH", programs + File.pathSeparator + System.getenv("PATH"));
   }

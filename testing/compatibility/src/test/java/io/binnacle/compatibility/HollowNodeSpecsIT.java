@@ -2,7 +2,6 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
@@ -73,8 +72,7 @@ class HollowNodeSpecsIT {
         .forEach(tool -> new Tool(tool, "the specs on hollow nodes").require());
     List<GoProgram> programs = new ArrayList<>(List.of(GoProgram.SPECS, GoProgram.KUBECTL));
     programs.addAll(controlPlane);
-    List<String> binnacle = JarServer.command();
-    binnacle.addAll(1, IsolatedScript.jvmOptions());
+    List<String> binnacle = IsolatedScript.binnacleCommand();
     IsolatedScript script =
         new IsolatedScript(
             specs().resolve("run.sh"),

@@ -25,6 +25,13 @@ record IsolatedScript(Path file, Map<String, String> environment) {
     return options;
   }
 
+  /// [JarServer#command()] with [#jvmOptions].
+  static List<String> binnacleCommand() {
+    List<String> command = JarServer.command();
+    command.addAll(1, jvmOptions());
+    return command;
+  }
+
   ProcessResult run(List<String> arguments, Path folder, Duration within)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(IN_OWN_NAMESPACES);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.Arrangement;
 import io.binnacle.distribution.server.Arrangements;
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.TestRun;
@@ -34,8 +33,7 @@ class KubectlUpstreamIT {
   @Arrangements(usual = "raft-mapdb")
   @Tag(Suite.KUBECTL_CMD)
   void everyGroupPasses(Arrangement arrangement) throws Exception {
-    List<String> server = JarServer.command();
-    server.addAll(1, IsolatedScript.jvmOptions());
+    List<String> server = IsolatedScript.binnacleCommand();
     server.addAll(List.of("dev", "--store", arrangement.store()));
     server.addFirst("binnacle");
     allPass(arrangement.label(), server, List.of(GoProgram.KUBECTL, GoProgram.KUBECTL_CONVERT));

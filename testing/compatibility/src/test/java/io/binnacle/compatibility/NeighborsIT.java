@@ -2,7 +2,6 @@ package io.binnacle.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.Suite;
 import io.binnacle.testing.Tier;
@@ -48,8 +47,7 @@ class NeighborsIT {
     Path linked =
         GoProgram.linkAll(
             Stream.concat(Stream.of(GoProgram.KUBECTL), programs.stream()).toList(), directory);
-    List<String> binnacle = JarServer.command();
-    binnacle.addAll(1, IsolatedScript.jvmOptions());
+    List<String> binnacle = IsolatedScript.binnacleCommand();
     Map<String, String> environment =
         Map.of(
             "PATH",

@@ -3,7 +3,6 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.binnacle.distribution.server.JarServer;
 import io.binnacle.testing.ProcessResult;
 import java.io.File;
 import java.nio.file.Files;
@@ -27,8 +26,7 @@ final class ProgramShell {
 
   static ProgramShell in(Path directory) throws Exception {
     Path programs = GoProgram.linkAll(List.of(GoProgram.KUBECTL, GoProgram.HELM), directory);
-    List<String> java = JarServer.command();
-    java.addAll(1, IsolatedScript.jvmOptions());
+    List<String> java = IsolatedScript.binnacleCommand();
     Files.setPosixFilePermissions(
         Files.writeString(
             programs.resolve("binnacle"),

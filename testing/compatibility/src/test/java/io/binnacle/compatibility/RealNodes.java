@@ -123,8 +123,7 @@ final class RealNodes {
   /// Runs a script that creates a cluster, and asserts that it succeeds. No process, namespace or
   /// cgroup outlives this call.
   void run(String script, Duration within, String... arguments) throws Exception {
-    List<String> binnacle = JarServer.command();
-    binnacle.addAll(1, IsolatedScript.jvmOptions());
+    List<String> binnacle = IsolatedScript.binnacleCommand();
     Map<String, String> environment =
         Map.of(
             "PATH",
