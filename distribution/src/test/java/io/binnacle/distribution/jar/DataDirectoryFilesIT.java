@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DataDirectoryFilesIT {
   private static final int SAMPLE_SIZE = 8;
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+  private static final String BACKUP = ".backup";
 
   @TempDir private Path folder;
 
@@ -66,9 +67,28 @@ class DataDirectoryFilesIT {
         AdminClient admin = server.admin()) {
       assertThat(admin.post(SECRETS, "{\"metadata\":{\"name\":\"kept\"}}").statusCode())
           .isEqualTo(201);
+      Polling.eventually(Duration.ofMinutes(1), () -> hasBackup(data));
       assertThat(server.stop()).isZero();
     }
     return data;
+  }
+
+  private static boolean hasBackup(Path data) throws IOException {
+    Path backups = data.resolve("backups");
+    if (!Files.isDirectory(backups)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(backups)) {
+      return files.anyMatch(file -> file.toString().endsWith(BACKUP));
+    }
+  }
+
+  /// The name of a backup has its time, so it differs between directories.
+  private static Path counterpart(String file, Path data) throws IOException {
+    return data.resolve(
+        file.endsWith(BACKUP)
+            ? filesIn(data).stream().filter(name -> name.endsWith(BACKUP)).findAny().orElseThrow()
+            : file);
   }
 
   private static List<String> filesIn(Path data) throws IOException {
@@ -106,7 +126,7 @@ class DataDirectoryFilesIT {
         case MISSING -> Files.delete(file);
         case EMPTY -> Files.write(file, new byte[0]);
         case TRUNCATED -> Files.write(file, Arrays.copyOf(content, content.length / 2));
-        case FOREIGN -> Files.write(file, Files.readAllBytes(foreign.resolve(each.file())));
+        case FOREIGN -> Files.write(file, Files.readAllBytes(counterpart(each.file(), foreign)));
       }
       KeyFiles before = KeyFiles.read(data.resolve("pki"));
       try (JarProcess server = start(data, peerPort)) {
