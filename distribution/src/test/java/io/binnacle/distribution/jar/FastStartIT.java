@@ -60,12 +60,12 @@ class FastStartIT {
   }
 
   /// Starts a server that does not wait for the machine to become idle before it trains.
-  private JarProcess startTraining() throws Exception {
+  private JarProcess startTraining(List<String> arguments) throws Exception {
     return JarProcess.launch(
         new ArrayList<>(List.of(JarProcess.java(), "-XX:ActiveProcessorCount=16")),
         folder,
         Map.of("XDG_CACHE_HOME", caches.toString()),
-        SERVER.toArray(String[]::new));
+        arguments.toArray(String[]::new));
   }
 
   private Path failureFile() {
@@ -176,9 +176,10 @@ class FastStartIT {
 
   @Test
   void ofTwoFirstServersOneMakesTheCache() throws Exception {
-    try (JarProcess one = start(SERVER);
+    try (JarProcess one = startTraining(SERVER);
         JarProcess two =
-            start(List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "other"))) {
+            startTraining(
+                List.of("dev", "--ephemeral", "--secure-port", "0", "--data-dir", "other"))) {
       one.readyLine();
       two.readyLine();
       Polling.eventually(TRAINING, () -> Files.exists(cache));
@@ -196,7 +197,7 @@ class FastStartIT {
 
   @Test
   void aKilledProcessTreeDoesNotDelayTheNextTraining() throws Exception {
-    try (JarProcess server = startTraining()) {
+    try (JarProcess server = startTraining(SERVER)) {
       ProcessHandle training = trainingOf(server);
       List<ProcessHandle> tree = server.process().descendants().toList();
       training.destroyForcibly();
@@ -204,7 +205,7 @@ class FastStartIT {
       assertServes(server);
     }
     assertThat(cache).doesNotExist();
-    try (JarProcess server = startTraining()) {
+    try (JarProcess server = startTraining(SERVER)) {
       Polling.eventually(TRAINING, () -> Files.exists(cache));
       assertServes(server);
     }
@@ -214,7 +215,7 @@ class FastStartIT {
 
   @Test
   void theCommandBuildsTheCacheEvenAfterAFailedTraining() throws Exception {
-    try (JarProcess server = startTraining()) {
+    try (JarProcess server = startTraining(SERVER)) {
       // As the kernel does when it runs out of memory.
       trainingOf(server).destroyForcibly();
       Polling.eventually(() -> server.process().children().findAny().isEmpty());
