@@ -272,7 +272,9 @@ class FormationIT {
           cluster.awaitReady();
           Polling.eventually(() -> healthy.get().size() == 3);
         }
-        assertThat(failures).isEmpty();
+        String logs = cluster.logs();
+        assertThat(failures).as("%s", logs).isEmpty();
+        assertThat(logs).contains("transferred leadership before shutting down");
       } finally {
         tasks.shutdownNow();
       }

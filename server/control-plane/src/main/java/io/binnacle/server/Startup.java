@@ -2,6 +2,7 @@ package io.binnacle.server;
 
 import io.binnacle.apis.token.ExternalSigner;
 import io.binnacle.cluster.formation.FencedBackend;
+import io.binnacle.cluster.maintenance.LeadershipHandover;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.rotation.RotationParticipant;
@@ -52,6 +53,7 @@ import io.binnacle.spi.storage.Entry;
 import io.binnacle.spi.storage.StorageBackend;
 import io.binnacle.tls.PeerTls;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -72,6 +74,7 @@ import org.slf4j.LoggerFactory;
 /// the Kubernetes API; [ServerOrigin] has the differences of a fork.
 final class Startup {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
+  private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
 
   private final ServerOptions options;
   private final PluginRegistry plugins;
@@ -263,6 +266,10 @@ final class Startup {
                   options, backend, OfflineStore.directory(options.dataDirectory()), existed));
       backend = new FencedBackend(backend, formation.get().monitor()::fence);
     }
+    backend
+        .membership()
+        .map(membership -> new LeadershipHandover(membership, HANDOVER_TIMEOUT))
+        .ifPresent(handover -> closeAt(ShutdownStage.LEADERSHIP, handover::run));
     StorageBackend observed = runtime.environment().storage().apply(backend);
     return new StorageComponents(
         backend,

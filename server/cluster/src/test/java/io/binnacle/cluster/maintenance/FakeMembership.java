@@ -15,6 +15,12 @@ final class FakeMembership implements Membership {
   final List<String> asked = new ArrayList<>();
   volatile String self = "a";
   volatile boolean leaderless;
+  volatile Runnable duringTransfer = () -> {};
+  volatile List<Member> members =
+      List.of(
+          new Member("a", "10.0.0.1:7001", Member.Role.LEADER, 12, 0),
+          new Member("b", "10.0.0.2:7001", Member.Role.FOLLOWER, 11, 1),
+          new Member("c", "10.0.0.3:7001", Member.Role.LEARNER, 2, 10));
 
   @Override
   public String cluster() {
@@ -26,10 +32,7 @@ final class FakeMembership implements Membership {
     if (leaderless) {
       throw new StorageException(StorageException.Code.NO_LEADER, "no leader is known");
     }
-    return List.of(
-        new Member("a", "10.0.0.1:7001", Member.Role.LEADER, 12, 0),
-        new Member("b", "10.0.0.2:7001", Member.Role.FOLLOWER, 11, 1),
-        new Member("c", "10.0.0.3:7001", Member.Role.LEARNER, 2, 10));
+    return members;
   }
 
   @Override
@@ -47,6 +50,7 @@ final class FakeMembership implements Membership {
 
   @Override
   public void moveLeadership(String id) {
+    duringTransfer.run();
     asked.add("lead " + id);
   }
 

@@ -280,6 +280,11 @@ public final class ServerLifecycle {
           }
         }
         case LISTENER -> drain(longestDrain, () -> closeStage(stage));
+        case LEADERSHIP -> {
+          if (requested && hasStarted) {
+            closeStage(stage);
+          }
+        }
         default -> closeStage(stage);
       }
     }

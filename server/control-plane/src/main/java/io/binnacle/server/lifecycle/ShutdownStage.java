@@ -22,6 +22,9 @@ public enum ShutdownStage {
 
   WATCH_CACHE,
 
+  /// After the server's last write, while its store still runs. Skipped after a failure.
+  LEADERSHIP,
+
   /// The store is the last of them.
   EXTENSIONS,
 
