@@ -92,6 +92,31 @@ class ServerLifecycleTest {
   }
 
   @Test
+  void aReadyServerHandsOverLeadershipBeforeItsStoreCloses() throws Exception {
+    add(ShutdownStage.EXTENSIONS, "store");
+    add(ShutdownStage.LEADERSHIP, "leadership");
+    lifecycle.finishInBackground(() -> {});
+    lifecycle.awaitReady();
+
+    lifecycle.stop();
+
+    assertThat(closed).containsExactly("leadership", "store");
+  }
+
+  @Test
+  void aFailedServerDoesNotHandOverLeadership() throws Exception {
+    add(ShutdownStage.EXTENSIONS, "store");
+    add(ShutdownStage.LEADERSHIP, "leadership");
+    lifecycle.finishInBackground(() -> {});
+    lifecycle.awaitReady();
+
+    lifecycle.fail("the store failed", new IOException("the disk is full"));
+
+    assertThat(lifecycle.awaitStop()).isFalse();
+    assertThat(closed).containsExactly("store");
+  }
+
+  @Test
   void theTimeForClientsDoesNotCountTowardTheTimeout() throws Exception {
     AtomicInteger polls = new AtomicInteger();
     assertThat(
