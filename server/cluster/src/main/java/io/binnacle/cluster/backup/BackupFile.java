@@ -29,6 +29,13 @@ public final class BackupFile {
     }
   }
 
+  /// Whether a backup is encrypted, but not with this key. Reads only the header.
+  public static boolean needsOtherKey(Path file, BackupKey key) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return BackupHeader.read(in).encryption().filter(check -> !key.matches(check)).isPresent();
+    }
+  }
+
   /// Opens a backup file.
   public static BackupInput open(Path file, Optional<BackupKey> key) throws IOException {
     InputStream in = Files.newInputStream(file);

@@ -133,6 +133,10 @@ public final class ResourceChecks {
                       + " elsewhere")
               .about("location"));
     }
+    schedule
+        .filter(BackupSchedule::isInDataDirectory)
+        .flatMap(own -> own.key().flatMap(key -> BackupKeyCheck.finding(own.directory(), key, now)))
+        .ifPresent(findings::add);
     for (String item : running.map(ScheduledBackups::missing).orElse(List.of())) {
       findings.add(
           Check.BACKUP
