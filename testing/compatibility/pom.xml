@@ -200,4 +200,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>operations</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>operations</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- The upgrades write at a fixed rate, which servers cannot keep up with next to a second cluster. -->
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>
