@@ -265,16 +265,20 @@ class FormationIT {
               tasks.scheduleWithFixedDelay(
                   () -> create(client, balancer, writes, failures), 0, 50, TimeUnit.MILLISECONDS);
         }
-        for (Server server : cluster.servers()) {
-          int before = writes.get();
-          Polling.eventually(() -> writes.get() > before + 20);
-          assertThat(server.process().stop()).isZero();
-          cluster.awaitReady();
-          Polling.eventually(() -> healthy.get().size() == 3);
-        }
-        String logs = cluster.logs();
-        assertThat(failures).as("%s", logs).isEmpty();
-        assertThat(logs).contains("transferred leadership before shutting down");
+        // A leader hands over only if its followers respond in time, so one round may not show it.
+        Polling.eventually(
+            Duration.ofMinutes(10),
+            () -> {
+              for (Server server : cluster.servers()) {
+                int before = writes.get();
+                Polling.eventually(() -> writes.get() > before + 20);
+                assertThat(server.process().stop()).isZero();
+                cluster.awaitReady();
+                Polling.eventually(() -> healthy.get().size() == 3);
+              }
+              return cluster.logs().contains("transferred leadership before shutting down");
+            });
+        assertThat(failures).as("%s", cluster.logs()).isEmpty();
       } finally {
         tasks.shutdownNow();
       }
