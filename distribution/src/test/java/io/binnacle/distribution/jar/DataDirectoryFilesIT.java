@@ -3,6 +3,7 @@ package io.binnacle.distribution.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cluster.keys.KeyFiles;
+import io.binnacle.cluster.maintenance.BackupDirectory;
 import io.binnacle.distribution.server.JarServer;
 import io.binnacle.files.DurableDirectory;
 import io.binnacle.testing.Polling;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DataDirectoryFilesIT {
   private static final int SAMPLE_SIZE = 8;
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
-  private static final String BACKUP = ".backup";
 
   @TempDir private Path folder;
 
@@ -67,28 +67,19 @@ class DataDirectoryFilesIT {
         AdminClient admin = server.admin()) {
       assertThat(admin.post(SECRETS, "{\"metadata\":{\"name\":\"kept\"}}").statusCode())
           .isEqualTo(201);
-      Polling.eventually(Duration.ofMinutes(1), () -> hasBackup(data));
+      Polling.eventually(
+          Duration.ofMinutes(1),
+          () -> BackupDirectory.newestIn(data.resolve("backups")).isPresent());
       assertThat(server.stop()).isZero();
     }
     return data;
   }
 
-  private static boolean hasBackup(Path data) throws IOException {
-    Path backups = data.resolve("backups");
-    if (!Files.isDirectory(backups)) {
-      return false;
-    }
-    try (Stream<Path> files = Files.list(backups)) {
-      return files.anyMatch(file -> file.toString().endsWith(BACKUP));
-    }
-  }
-
   /// The name of a backup has its time, so it differs between directories.
   private static Path counterpart(String file, Path data) throws IOException {
-    return data.resolve(
-        file.endsWith(BACKUP)
-            ? filesIn(data).stream().filter(name -> name.endsWith(BACKUP)).findAny().orElseThrow()
-            : file);
+    return file.endsWith(".backup")
+        ? BackupDirectory.newestIn(data.resolve("backups")).orElseThrow()
+        : data.resolve(file);
   }
 
   private static List<String> filesIn(Path data) throws IOException {
