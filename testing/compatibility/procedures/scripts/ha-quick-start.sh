@@ -6,7 +6,8 @@ printed 'binnacle is ready at https://127.0.0.1:6444'
 run '--name c'
 printed 'binnacle is ready at https://127.0.0.1:6445'
 run 'create configmap before-failover'
-grep --quiet '^a  *leader' "$OUTPUT"
+test "$(grep --count '^[abc]  *follower' "$OUTPUT")" = 2
+grep --quiet '^[abc]  *leader' "$OUTPUT"
 
 run 'kill -9'
 run 'create configmap after-failover'
