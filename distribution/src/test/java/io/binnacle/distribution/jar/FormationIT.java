@@ -265,7 +265,7 @@ class FormationIT {
               tasks.scheduleWithFixedDelay(
                   () -> create(client, balancer, writes, failures), 0, 50, TimeUnit.MILLISECONDS);
         }
-        // A leader hands over only if its followers respond in time, so one round may not show it.
+        // Leadership is transferred only if the followers respond in time, which may take rounds.
         Polling.eventually(
             Duration.ofMinutes(10),
             () -> {
@@ -276,7 +276,7 @@ class FormationIT {
                 cluster.awaitReady();
                 Polling.eventually(() -> healthy.get().size() == 3);
               }
-              return cluster.logs().contains("transferred leadership before shutting down");
+              return cluster.logs().contains("transferred Raft leadership before shutting down");
             });
         assertThat(failures).as("%s", cluster.logs()).isEmpty();
       } finally {

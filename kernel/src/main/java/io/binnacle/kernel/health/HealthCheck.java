@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 ///
 /// @param name the name, as in `/readyz/NAME`; unique within an endpoint
 /// @param endpoints the endpoints that include the check
-/// @param failure returns why the check fails now, empty when it passes; must return quickly and
-///   not block
+/// @param failure returns why the check fails now, empty when it passes; must return within a few
+///   seconds
 public record HealthCheck(
     String name, Set<HealthEndpoint> endpoints, Supplier<Optional<String>> failure) {
   public HealthCheck {

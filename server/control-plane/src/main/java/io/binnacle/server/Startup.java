@@ -2,7 +2,7 @@ package io.binnacle.server;
 
 import io.binnacle.apis.token.ExternalSigner;
 import io.binnacle.cluster.formation.FencedBackend;
-import io.binnacle.cluster.maintenance.LeadershipHandover;
+import io.binnacle.cluster.maintenance.LeadershipTransfer;
 import io.binnacle.cluster.maintenance.MonitoredBackend;
 import io.binnacle.cluster.maintenance.StoreRetries;
 import io.binnacle.cluster.rotation.RotationParticipant;
@@ -74,7 +74,7 @@ import org.slf4j.LoggerFactory;
 /// the Kubernetes API; [ServerOrigin] has the differences of a fork.
 final class Startup {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
-  private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration LEADERSHIP_TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private final ServerOptions options;
   private final PluginRegistry plugins;
@@ -268,8 +268,8 @@ final class Startup {
     }
     backend
         .membership()
-        .map(membership -> new LeadershipHandover(membership, HANDOVER_TIMEOUT))
-        .ifPresent(handover -> closeAt(ShutdownStage.LEADERSHIP, handover::run));
+        .map(membership -> new LeadershipTransfer(membership, LEADERSHIP_TRANSFER_TIMEOUT))
+        .ifPresent(transfer -> closeAt(ShutdownStage.LEADERSHIP, transfer::run));
     StorageBackend observed = runtime.environment().storage().apply(backend);
     return new StorageComponents(
         backend,

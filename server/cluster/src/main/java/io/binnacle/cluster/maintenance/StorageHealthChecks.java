@@ -16,12 +16,17 @@ public final class StorageHealthChecks {
   /// With a larger lag, consistent reads would time out.
   public static final Duration LARGEST_LAG = Duration.ofSeconds(5);
 
+  /// As long as a write waits for a Raft leader.
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(3);
+
   private final StorageBackend storage;
+  private final ElectionAwareHealth storeHealth;
   private final BooleanSupplier open;
 
   /// @param open whether the store was opened
   public StorageHealthChecks(StorageBackend storage, BooleanSupplier open) {
     this.storage = storage;
+    this.storeHealth = new ElectionAwareHealth(storage::health, ELECTION_TIMEOUT);
     this.open = open;
   }
 
@@ -48,14 +53,14 @@ public final class StorageHealthChecks {
   }
 
   private Optional<String> storageFailure() {
-    StorageHealth health = storage.health();
+    StorageHealth health = storeHealth.get();
     return health.readable()
         ? Optional.empty()
         : Optional.of(reason(health, "the store cannot be read"));
   }
 
   private Optional<String> quorumFailure() {
-    return quorumFailure(storage.health());
+    return quorumFailure(storeHealth.get());
   }
 
   /// Why the store has no quorum, or this member is behind.

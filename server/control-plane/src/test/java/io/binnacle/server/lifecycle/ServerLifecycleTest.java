@@ -104,7 +104,7 @@ class ServerLifecycleTest {
   }
 
   @Test
-  void aFailedServerDoesNotHandOverLeadership() throws Exception {
+  void aFailedServerDoesNotTransferLeadership() throws Exception {
     add(ShutdownStage.EXTENSIONS, "store");
     add(ShutdownStage.LEADERSHIP, "leadership");
     lifecycle.finishInBackground(() -> {});

@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-class LeadershipHandoverTest {
+class LeadershipTransferTest {
   private static final Member A = reachable("a", LEADER, 0);
   private static final Member B = reachable("b", FOLLOWER, 5);
   private static final Member C = reachable("c", FOLLOWER, 2);
@@ -28,7 +28,7 @@ class LeadershipHandoverTest {
 
   private List<String> requestsWith(Member... members) throws InterruptedException {
     membership.members = List.of(members);
-    new LeadershipHandover(membership, Duration.ofMinutes(1)).run();
+    new LeadershipTransfer(membership, Duration.ofMinutes(1)).run();
     return membership.asked;
   }
 
@@ -65,7 +65,7 @@ class LeadershipHandoverTest {
           }
         };
 
-    new LeadershipHandover(membership, Duration.ofMillis(10)).run();
+    new LeadershipTransfer(membership, Duration.ofMillis(10)).run();
 
     Polling.eventually(wasInterrupted::get);
   }

@@ -12,14 +12,14 @@ import org.slf4j.LoggerFactory;
 
 /// Transfers leadership before a leader stops. The others would otherwise hold an election, which
 /// on busy machines can take longer than a write waits for a leader. Thread-safe.
-public final class LeadershipHandover {
-  private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
+public final class LeadershipTransfer {
+  private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 
   private final Membership membership;
   private final Duration timeout;
 
   /// @param timeout limits the wait, since a transfer waits for any other membership change
-  public LeadershipHandover(Membership membership, Duration timeout) {
+  public LeadershipTransfer(Membership membership, Duration timeout) {
     this.membership = membership;
     this.timeout = timeout;
   }
@@ -30,7 +30,7 @@ public final class LeadershipHandover {
     if (!membership.leader().equals(Optional.of(membership.self()))) {
       return;
     }
-    Thread transfer = Thread.ofVirtual().name("leadership-handover").start(this::transfer);
+    Thread transfer = Thread.ofVirtual().name("leadership-transfer").start(this::transfer);
     try {
       boolean _ = transfer.join(timeout);
     } finally {
@@ -45,12 +45,12 @@ public final class LeadershipHandover {
         membership.moveLeadership(successor.get());
         LOG.atInfo()
             .addKeyValue("leader", successor.get())
-            .log("transferred leadership before shutting down");
+            .log("transferred Raft leadership before shutting down");
       }
     } catch (StorageException e) {
       LOG.atInfo()
           .addKeyValue("reason", e.getMessage())
-          .log("cannot transfer leadership before shutting down; the others will elect a leader");
+          .log("cannot transfer Raft leadership before shutting down; the others elect a leader");
     }
   }
 
