@@ -215,5 +215,18 @@
         <forkCount>1</forkCount>
       </properties>
     </profile>
+    <profile>
+      <id>real-nodes</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>real-nodes</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- The tests rebuild images in one cache, and the emulated guest needs both cores. -->
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
   </profiles>
 </project>
