@@ -26,11 +26,10 @@ public final class StatefulSetKind {
   private StatefulSetKind() {}
 
   public static KindBuilder definition(KubernetesFeatures features) {
-    ObjectValue partition = ObjectValue.of("partition", Value.of(0));
     ObjectValue rollingUpdate =
         FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET.isEnabledIn(features)
-            ? partition.with("maxUnavailable", Value.of(1))
-            : partition;
+            ? ObjectValue.of("maxUnavailable", Value.of(1))
+            : ObjectValue.empty();
     return KindDefinition.namespaced("apps/v1", "StatefulSet", "statefulsets")
         .shortNames("sts")
         .categories("all")
@@ -56,6 +55,7 @@ public final class StatefulSetKind {
                 strategy ->
                     RollingUpdateDefaults.withRollingUpdateDefaults(
                         strategy, isZero(strategy, "type"), rollingUpdate)),
+            constant("apps.v1.RollingUpdateStatefulSetStrategy", "partition", 0),
             computed("apps.v1.StatefulSetSpec", StatefulSetKind::withTypesOfClaimTemplates))
         .gatedFields(GatedPodFields.at("spec.template.spec"))
         .gatedFields(
