@@ -146,8 +146,12 @@ class EtcdStoreIT {
     output("backup", "backup", "--data-dir", "data", "--include-keys=false");
     assertThat(server.stop()).isZero();
 
-    assertThat(JarProcess.run(folder, onEtcd("restore backup --data-dir copy")).errorLine())
-        .contains("already holds a store");
+    ProcessResult rejected = JarProcess.run(folder, onEtcd("restore backup --data-dir copy"));
+    assertThat(rejected.status()).isEqualTo(1);
+    assertThat(rejected.err().lines())
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("warning: missing: the cluster's pki"),
+            error -> assertThat(error).contains("already holds a store"));
     output(onEtcd("restore backup --data-dir copy --etcd-prefix /copy"));
     output("adopt", "--new-keys", "--data-dir", "copy");
     server = start(onEtcd("dev --data-dir copy --secure-port 0 --etcd-prefix /copy"));

@@ -3,12 +3,15 @@ package io.binnacle.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.distribution.server.JarServer;
+import io.binnacle.testing.ProcessResult;
 import io.binnacle.testing.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The built jar serving etcd's protocol, at a port that it keeps when it starts again.
 final class EtcdEndpointServer implements AutoCloseable {
@@ -52,14 +55,14 @@ final class EtcdEndpointServer implements AutoCloseable {
   private Background launch(List<String> more) throws IOException {
     List<String> words = new ArrayList<>(arguments);
     words.addAll(more);
-    return jar(words);
+    return Background.start(command(words), folder, JarServer.WITHOUT_CONTROLLERS);
   }
 
-  private Background jar(List<String> words) throws IOException {
+  private static List<String> command(List<String> words) {
     List<String> command = JarServer.shortLivedCommand();
     command.add(1, "-Xmx512m");
     command.addAll(words);
-    return Background.start(command, folder, JarServer.WITHOUT_CONTROLLERS);
+    return command;
   }
 
   private void awaitReady() throws Exception {
@@ -78,15 +81,14 @@ final class EtcdEndpointServer implements AutoCloseable {
     return process;
   }
 
-  /// Runs a command of the jar on this server's data, and returns what it prints.
+  /// Runs a command of the jar on this server's data, and returns its standard output.
   String run(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--data-dir", data().toString()));
-    try (Background command = jar(all)) {
-      int status = command.awaitEnd();
-      assertThat(status).as("%s: %s", all, command.printed()).isZero();
-      return command.printed();
-    }
+    ProcessResult ended =
+        ProcessResult.of(command(all), folder, Map.of(), "", Duration.ofMinutes(2));
+    assertThat(ended.status()).as("%s: %s", all, ended.err()).isZero();
+    return ended.out();
   }
 
   void kill() {
