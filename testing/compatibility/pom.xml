@@ -228,5 +228,18 @@
         <forkCount>1</forkCount>
       </properties>
     </profile>
+    <profile>
+      <id>etcd</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>etcd</value>
+        </property>
+      </activation>
+      <properties>
+        <!-- Some of etcd's tests give the server one second. -->
+        <forkCount>1</forkCount>
+      </properties>
+    </profile>
   </profiles>
 </project>

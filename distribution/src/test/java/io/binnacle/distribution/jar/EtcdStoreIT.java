@@ -147,7 +147,7 @@ class EtcdStoreIT {
     assertThat(server.stop()).isZero();
 
     ProcessResult rejected = JarProcess.run(folder, onEtcd("restore backup --data-dir copy"));
-    assertThat(rejected.status()).isEqualTo(1);
+    assertThat(rejected.status()).isEqualTo(2);
     assertThat(rejected.err().lines())
         .satisfiesExactly(
             warning -> assertThat(warning).contains("warning: missing: the cluster's pki"),

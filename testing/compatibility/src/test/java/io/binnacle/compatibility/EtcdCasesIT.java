@@ -76,9 +76,12 @@ class EtcdCasesIT {
             "-test.v",
             "-test.timeout=2m",
             "-test.run=^" + one.name() + "$");
-    Map<String, String> stores = Map.of("STORES", "127.0.0.1:" + port);
+    // After a garbage collection, Go cleans up its cache of TLS certificates in a goroutine that
+    // etcd's tests would report as leaked.
+    Map<String, String> environment =
+        Map.of("STORES", "127.0.0.1:" + port, "GOGC", "off", "GOMEMLIMIT", "1GiB");
     ProcessResult ended =
-        ProcessResult.of(command, one.folder(), stores, "", Duration.ofMinutes(3));
+        ProcessResult.of(command, one.folder(), environment, "", Duration.ofMinutes(3));
     Files.writeString(outputOf(one.name()), ended.out() + ended.err());
     return ended.status() == 0 && ended.out().contains("--- PASS: " + one.name() + " ");
   }
